@@ -18,6 +18,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -270,10 +271,9 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
           .forEach(id -> all.add(new StoredText.Reference(id, 0)));
       trigger().columnIds().forEach(id -> all.add(new StoredText.Reference(0, id)));
     }
-    return all.stream()
-        .map(it -> it.objectId() == 0 ? new StoredText.Reference(owner.id(), it.columnId()) : it)
-        .distinct()
-        .toList();
+    all.replaceAll(
+        it -> it.objectId() == 0 ? new StoredText.Reference(owner.id(), it.columnId()) : it);
+    return all.isEmpty() ? List.of() : List.copyOf(new LinkedHashSet<>(all));
   }
 
   /// @param columnId 0 for any use of the object

@@ -62,7 +62,10 @@ public enum FormatFeature {
   TRANSACTION_SNAPSHOTS(16),
 
   /// The extensions fuzzystrmatch, intarray, tablefunc, cube and earthdistance.
-  MORE_EXTENSIONS(16);
+  MORE_EXTENSIONS(16),
+
+  /// A node that is busy with DDL keeps the locks of the objects that it has created.
+  LOCK_RESERVATIONS(16);
 
   private final int version;
 

@@ -21,6 +21,7 @@ final class Scripts {
       List.of(
           "clients",
           "constraints",
+          "growth",
           "indexes",
           "partitions",
           "routines",

@@ -213,12 +213,8 @@ public record TableDescriptor(
   }
 
   public Optional<ColumnDescriptor> findColumn(int columnId) {
-    for (ColumnDescriptor column : columns) {
-      if (column.id() == columnId) {
-        return Optional.of(column);
-      }
-    }
-    return Optional.empty();
+    int ordinal = ordinal(columnId);
+    return ordinal < 0 ? Optional.empty() : Optional.of(columns.get(ordinal));
   }
 
   /// The column with this id, which must exist.
@@ -254,7 +250,10 @@ public record TableDescriptor(
 
   /// The position of a column in [#columns()], -1 if there is none with this id.
   public int ordinal(int columnId) {
-    for (int i = 0; i < columns.size(); i++) {
+    // Ids count from 1 in the order of the columns, with few exceptions, so the search begins
+    // there.
+    for (int step = 0; step < columns.size(); step++) {
+      int i = Math.floorMod(columnId - 1 + step, columns.size());
       if (columns.get(i).id() == columnId) {
         return i;
       }

@@ -31,6 +31,9 @@ final class InvertedJoins {
   /// One search and the fetch of its rows.
   private static final double SEARCH = 2 * JoinCosts.REQUEST;
 
+  /// Testing one pair of rows by such a condition, which decodes both values.
+  private static final double TEST = 4;
+
   private InvertedJoins() {}
 
   /// Returns null if no inverted index supports a condition, or the searches cost more than
@@ -79,8 +82,8 @@ final class InvertedJoins {
         CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), Math.min(1, share)));
   }
 
-  /// Returns how many pairs of rows pass the equalities of a join, only to be tested by a condition
-  /// that an inverted index could answer. For the periods of one key, that is their square.
+  /// Returns the cost of testing the pairs of rows that pass a join's equalities, if an inverted
+  /// index could spare that. For the periods of one key, the pairs are their square.
   static double sparedTests(
       Piece left, Piece right, Conditions conditions, CardinalityEstimator estimator) {
     LookupTarget target = right.lookup();
@@ -96,7 +99,7 @@ final class InvertedJoins {
     }
     return InvertedPaths.narrowed(target.read(), rest, estimator) == null
         ? 0
-        : left.rows() * right.rows() * estimator.tiedShare(target.read().table(), equal);
+        : TEST * left.rows() * right.rows() * estimator.tiedShare(target.read().table(), equal);
   }
 
   /// Rewrites the right table's columns as its ordinals, and the left row's columns as

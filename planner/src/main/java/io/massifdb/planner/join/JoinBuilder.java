@@ -157,6 +157,10 @@ public final class JoinBuilder {
       return null;
     }
     Conditions conditions = Conditions.of(conjuncts, left, right);
+    Piece untied = searchedInRight(kind, left, right, conditions, /* savesReading= */ false);
+    if (untied != null) {
+      return untied;
+    }
     Piece read = readForEachRow(kind, left, right, conditions, mayRepeat);
     Piece held = heldInMemory(kind, left, right, conditions);
     if (read == null || held == null) {
@@ -164,6 +168,13 @@ public final class JoinBuilder {
     }
     double share = PlanCosts.CAUTION * leftRows / left.rows();
     return costs.of(held.plan()).until(share) < costs.of(read.plan()).until(share) ? held : read;
+  }
+
+  /// Whether an inner join needs an inverted index of `right`, or else tests all pairs of each key.
+  boolean needsSearch(Piece left, Piece right, List<Expression> conjuncts) {
+    Conditions conditions = Conditions.of(conjuncts, left, right);
+    return searchedInRight(JoinKind.INNER, left, right, conditions, /* savesReading= */ false)
+        != null;
   }
 
   /// A join with a right side that is read whole and is small enough never to spill; else null.
@@ -182,10 +193,6 @@ public final class JoinBuilder {
 
   private @Nullable Piece readForEachRow(
       JoinKind kind, Piece left, Piece right, Conditions conditions, boolean mayRepeat) {
-    Piece untied = searchedInRight(kind, left, right, conditions, /* savesReading= */ false);
-    if (untied != null) {
-      return untied;
-    }
     Piece lookup = lookup(kind, left, right, conditions, mayRepeat, /* always= */ true);
     // Only a join that stops at the first partner can beat lookups.
     if (lookup != null

@@ -80,11 +80,19 @@ public final class OrderedJoins {
   }
 
   private void lead(Piece leader, FirstRows own, List<Piece> others) {
-    if (choice.isOpen()) {
+    if (choice.isOpen() && !Each.any(others, other -> mustFollow(leader, other))) {
       FirstRows goal = choice.goalFor(own, leader.rows());
       Piece leading = requireNonNull(leader.input()).translate(List.of(), goal);
       offer(leading, own, others, new ArrayList<>(joining));
     }
+  }
+
+  /// A join that tests all pairs of each key is quick only if it soon finds its rows. So an input
+  /// does not lead if only its own index can spare these tests.
+  private boolean mustFollow(Piece input, Piece other) {
+    List<Expression> between = JoinOrder.applicable(joining, input, other);
+    return builder.needsSearch(/* left= */ other, /* right= */ input, between)
+        && !builder.needsSearch(/* left= */ input, /* right= */ other, between);
   }
 
   /// Inputs of at most one row do not affect the order. They are joined first, so that their values

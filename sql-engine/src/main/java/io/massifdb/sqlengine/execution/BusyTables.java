@@ -12,7 +12,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -79,11 +81,10 @@ final class BusyTables {
   }
 
   private static boolean isRewritten(TableDescriptor old, TableDescriptor changed) {
+    Map<String, Integer> ids = new HashMap<>();
+    changed.columns().forEach(it -> ids.putIfAbsent(it.name(), it.id()));
     return old.primary().id() != changed.primary().id()
-        || Each.any(
-            old.visibleColumns(),
-            column ->
-                changed.column(column.name()).filter(it -> it.id() != column.id()).isPresent());
+        || Each.any(old.visibleColumns(), it -> ids.getOrDefault(it.name(), it.id()) != it.id());
   }
 
   private static long parentId(CatalogSnapshot catalog, TableDescriptor table) {

@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -111,6 +112,11 @@ public final class TransactionLocks {
     require(locks);
     schema.lockedForDdl(owner.since(mark));
     kv.ifBegun(open -> open.checks().replaceChecksByGuards());
+  }
+
+  /// Tells the node's locks about a commit of DDL that creates these objects.
+  public void reserve(SortedSet<Long> created) {
+    owner.reserve(created, schema.usableLease());
   }
 
   /// Takes locks without waiting or checking the catalog. Returns false if one is not free.

@@ -20,6 +20,9 @@ record Claim(
     this(id, node, owner, mode, state, null);
   }
 
+  /// The owner, in this node's memory, of all claims of the node's previous process.
+  static final int EARLIER = Integer.MIN_VALUE;
+
   /// The owner of a claim that stands for all claims in its node's memory ([KeptQueues]).
   static final int KEEPER = Integer.MIN_VALUE + 1;
 

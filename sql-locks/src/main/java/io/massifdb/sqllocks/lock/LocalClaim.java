@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
 
 /// A claim of this node, with the last known state of its queue. Thread-safe.
 final class LocalClaim {
@@ -28,6 +29,9 @@ final class LocalClaim {
   /// Whether the claim has been granted in a queue in the node's memory.
   volatile boolean wasKept;
 
+  /// Set while the claim is granted under a reservation, and is in no queue.
+  volatile Reservations.@Nullable Reservation deferredBy;
+
   LocalClaim(LockRequest request, Claim claim, NodeLease lease) {
     this.request = request;
     this.claim = claim;
@@ -36,6 +40,12 @@ final class LocalClaim {
 
   LockName name() {
     return request.name();
+  }
+
+  /// Returns false if the claim is in its queue, or on its way there.
+  boolean dropIfDeferred() {
+    Reservations.Reservation reservation = deferredBy;
+    return reservation != null && reservation.drop(this);
   }
 
   List<Claim> blockers() {

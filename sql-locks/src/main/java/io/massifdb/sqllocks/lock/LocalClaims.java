@@ -80,7 +80,11 @@ final class LocalClaims {
     if (claim.isKeeper()) {
       return kept.isLive(claim);
     }
-    LocalClaim localClaim = live.get(claim.id());
+    return isLive(claim.id());
+  }
+
+  boolean isLive(Claim.Id id) {
+    LocalClaim localClaim = live.get(id);
     return localClaim != null && !localClaim.lease.hasEnded();
   }
 
@@ -100,9 +104,20 @@ final class LocalClaims {
   }
 
   CompletableFuture<Void> withdraw(List<LocalClaim> localClaims) {
+    List<LocalClaim> stored = Each.filter(localClaims, it -> !it.dropIfDeferred());
     localClaims.forEach(it -> live.remove(it.claim.id()));
     gateways.lift(localClaims);
-    return kept.withdraw(localClaims);
+    return kept.withdraw(stored);
+  }
+
+  /// Stores claims in the given state, whatever their queues hold.
+  CompletableFuture<Void> store(List<LocalClaim> localClaims, Claim.State state) {
+    return kept.change(
+        Each.map(
+            localClaims,
+            it ->
+                new QueueWriter.Change(
+                    it.name(), queue -> queue.with(it.claim.in(state), Set.of()))));
   }
 
   /// Stops tracking claims that stay in their queues for a prepared transaction.

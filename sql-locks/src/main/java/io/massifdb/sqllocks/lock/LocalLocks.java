@@ -1,6 +1,8 @@
 package io.massifdb.sqllocks.lock;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,17 +32,21 @@ final class LocalLocks {
 
   private final Map<LockName, Set<BarrierWatch>> watches = new LinkedHashMap<>();
 
+  /// Those of the barriers that are reservations of other processes, by their block of ids.
+  private final Map<Long, Map<Claim.Id, LockCall.Named>> reserved = new HashMap<>();
+
   private @Nullable CompletableFuture<Void> released;
 
   LocalLocks(NodeId self) {
     this.self = self;
   }
 
-  /// Returns false if the request must go through the queue.
+  /// Returns false if the request must go through the queue, or recall a reservation first.
   boolean tryFastPath(OwnerLocks holder, GrantedLock hold) {
     mutex.lock();
     try {
-      if (!barriers.isEmpty() && isBarred(holder, hold.request())) {
+      if (!barriers.isEmpty()
+          && (isBarred(holder, hold.request()) || isReserved(hold.request().name()))) {
         return false;
       }
       add(holder, hold, false);
@@ -57,6 +63,49 @@ final class LocalLocks {
             it.mode().conflictsWith(request.mode())
                 && !owns(holder, it.node(), it.owner())
                 && !holder.blocks(request.name(), it));
+  }
+
+  private boolean isReserved(LockName name) {
+    return reservationOf(name) != null;
+  }
+
+  /// Returns a reservation of another process that covers the lock.
+  LockCall.@Nullable Named reservationOf(LockName name) {
+    mutex.lock();
+    try {
+      for (LockCall.Named each :
+          reserved.getOrDefault(LockName.blockOf(name.id()), Map.of()).values()) {
+        if (each.name().covers(name)) {
+          return each;
+        }
+      }
+      return null;
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /// Grants a lock that no other node can hold, unless an owner here has a conflicting one.
+  boolean tryReserved(OwnerLocks holder, GrantedLock hold, Claim claim) {
+    LockRequest request = hold.request();
+    return get(() -> {
+      if (hasRival(holder, request)) {
+        return false;
+      }
+      add(holder, hold, false);
+      if (request.needsBarrier()) {
+        raise(request.name(), claim);
+      }
+      return true;
+    });
+  }
+
+  private boolean hasRival(OwnerLocks holder, LockRequest request) {
+    return Each.any(
+        holders.values(),
+        it ->
+            it.number != holder.number
+                && Each.any(it.modes(request.name()), request.mode()::conflictsWith));
   }
 
   private boolean owns(OwnerLocks holder, NodeId node, int owner) {
@@ -114,6 +163,11 @@ final class LocalLocks {
     run(() -> {
       barriers.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(claim.id(), claim);
       watches.getOrDefault(name, Set.of()).forEach(BarrierWatch::trip);
+      if (name.isReservation() && (!claim.node().equals(self) || claim.owner() == Claim.EARLIER)) {
+        reserved
+            .computeIfAbsent(name.id(), _ -> new LinkedHashMap<>())
+            .put(claim.id(), new LockCall.Named(name, claim));
+      }
     });
   }
 
@@ -146,6 +200,10 @@ final class LocalLocks {
       Map<Claim.Id, Claim> raised = barriers.get(name);
       if (raised != null && raised.remove(id) != null && raised.isEmpty()) {
         barriers.remove(name);
+      }
+      Map<Claim.Id, LockCall.Named> ofBlock = name.isReservation() ? reserved.get(name.id()) : null;
+      if (ofBlock != null && ofBlock.remove(id) != null && ofBlock.isEmpty()) {
+        reserved.remove(name.id());
       }
     });
   }

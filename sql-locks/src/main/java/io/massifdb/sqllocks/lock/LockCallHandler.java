@@ -35,7 +35,10 @@ record LockCallHandler(LockManager manager) {
                 older.patience(),
                 () -> List.of(earlier.isEmpty() ? manager.local.olderUsers(older) : earlier));
           }
-          case LockCall.Identify(var claims) -> Each.map(claims, it -> ownerOf(it.claim()));
+          case LockCall.Identify(var claims) ->
+              Each.map(
+                  claims,
+                  it -> it.name().isReservation() ? afterRecall(it.claim()) : ownerOf(it.claim()));
           case LockCall.Lift(var claims, long version) -> {
             var _ = manager.services.catalog().atLeast(version);
             claims.forEach(it -> manager.local.lift(it.name(), it.claim().id()));
@@ -56,9 +59,24 @@ record LockCallHandler(LockManager manager) {
       // The caller then treats this node as unresponsive, and watches its lease.
       throw new SqlException(SqlState.CANNOT_CONNECT_NOW, "the node is starting");
     }
-    return manager.sweeper.earlierMayCommit()
-        ? List.of(new OwnerLocks(Integer.MIN_VALUE, () -> {}))
-        : List.of();
+    return manager.sweeper.earlierMayCommit() ? somebody() : List.of();
+  }
+
+  private static List<OwnerLocks> somebody() {
+    return List.of(new OwnerLocks(Claim.EARLIER, () -> {}));
+  }
+
+  /// Ends a reservation. Returns no owner once the locks under it are visible to all or void.
+  private List<OwnerLocks> afterRecall(Claim reservation) {
+    if (reservation.id().incarnation() != manager.localClaims.incarnation()) {
+      return earlierProcess();
+    }
+    return manager
+            .services
+            .waits()
+            .await(manager.reservations.end(reservation.id()), Waits.PATIENCE)
+        ? List.of()
+        : somebody();
   }
 
   private List<OwnerLocks> ownerOf(Claim claim) {

@@ -35,6 +35,7 @@ public final class LockManager implements AutoCloseable {
   final LocalClaims localClaims;
   final LockSweeper sweeper;
   final Recalls recalls;
+  final Reservations reservations;
   final PreparedHolders prepared;
 
   /// Sessions use their process ids as owner numbers. Other owners get negative numbers from this
@@ -51,6 +52,7 @@ public final class LockManager implements AutoCloseable {
     this.gateways = new Gateways(services, this::answer, prepared);
     this.localClaims = new LocalClaims(services, gateways);
     this.recalls = new Recalls(services);
+    this.reservations = new Reservations(this);
     this.sweeper = new LockSweeper(this);
   }
 

@@ -10,9 +10,13 @@ import java.util.UUID;
 
 /// Identifies what is locked.
 ///
-/// @param scope the database of an advisory lock, or the object within which a name is unique
+/// @param scope the database of an advisory lock, the object within which a name is unique, or the
+///   first id of a reservation
 public record LockName(Kind kind, long scope, long id) {
   static final Key LOCKS = Key.of(0x01, 0x7B);
+
+  /// The size of the aligned blocks of ids that one reservation can cover.
+  private static final long RESERVED_IDS = 64;
 
   public enum Kind {
     /// The mirrors that gateways keep of a table with `local_reads` (R14).
@@ -72,6 +76,31 @@ public record LockName(Kind kind, long scope, long id) {
 
   public static LockName advisory(long databaseId, boolean pair, long number) {
     return new LockName(pair ? Kind.ADVISORY_PAIR : Kind.ADVISORY, databaseId, number);
+  }
+
+  /// The claim by which a node reserves the locks of its new objects ([Reservations]). It covers
+  /// the ids from this one to the end of its block.
+  static LockName reservation(long firstId) {
+    return new LockName(Kind.OBJECT, firstId, blockOf(firstId));
+  }
+
+  static long blockOf(long id) {
+    return id / RESERVED_IDS;
+  }
+
+  boolean isReservation() {
+    return kind == Kind.OBJECT && scope != 0;
+  }
+
+  /// Mirrors cannot be reserved, because gateways watch their lock without taking it.
+  boolean isReservable() {
+    return scope == 0
+        && (kind == Kind.OBJECT || kind == Kind.PARTITIONS || kind == Kind.DEFINITION);
+  }
+
+  /// Whether this reservation covers the lock.
+  boolean covers(LockName lock) {
+    return lock.isReservable() && id == blockOf(lock.id) && scope <= lock.id;
   }
 
   public LockRequest in(LockMode mode) {

@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class LockOwner implements AutoCloseable {
   private final LocalLocks local;
   private final OwnerLocks holder;
 
-  /// How many of the held locks were taken through a queue.
+  /// How many of the held locks have a claim.
   private int queued;
 
   private long queuedInAll;
@@ -53,7 +54,7 @@ public final class LockOwner implements AutoCloseable {
     return holder.ofTransaction.containsKey(request);
   }
 
-  /// Counts the locks ever taken through a queue, for which the owner may have waited.
+  /// Counts the locks ever taken off the fast path. Their earlier holders may just have committed.
   public long queuedInAll() {
     return queuedInAll;
   }
@@ -73,7 +74,7 @@ public final class LockOwner implements AutoCloseable {
   /// @return the first lock that was not free if `waits` is false; otherwise null
   public @Nullable LockRequest lock(List<LockRequest> requests, CatalogLease lease, boolean waits) {
     int start = mark();
-    long before = queuedInAll;
+    boolean usedQueue = false;
     List<LockRequest> order = requests;
     for (int next = 0; next < order.size(); ) {
       LockRequest request = order.get(next);
@@ -82,12 +83,26 @@ public final class LockOwner implements AutoCloseable {
         next++;
         continue;
       }
+      if (manager.reservations.recall(request.name(), holder.client)) {
+        queuedInAll++;
+        continue;
+      }
+      if (!request.mode().isWeak() && manager.reservations.tryGrant(holder, request, lease)) {
+        queued++;
+        queuedInAll++;
+        next++;
+        continue;
+      }
+      manager.reservations.endOver(List.of(request.name()));
+      usedQueue = true;
       List<LockRequest> batch =
           request.mode().isWeak()
               ? List.of(request)
               : order.stream()
                   .skip(next)
-                  .takeWhile(it -> !it.mode().isWeak())
+                  .takeWhile(it ->
+                      it.equals(request)
+                          || !(it.mode().isWeak() || manager.reservations.concerns(it.name())))
                   .filter(it -> !holds(it))
                   .distinct()
                   .limit(BATCH_MAX)
@@ -103,10 +118,22 @@ public final class LockOwner implements AutoCloseable {
         next = 0;
       }
     }
-    if (queuedInAll > before && !requests.getFirst().name().isAdvisory()) {
+    if (usedQueue && !requests.getFirst().name().isAdvisory()) {
       var _ = manager.services.catalog().loadNewest();
     }
     return null;
+  }
+
+  /// Whether nobody holds or awaits any of the locks, which must have no fast path.
+  public boolean areFree(List<LockName> names) {
+    return manager.localClaims.writer().areEmpty(names);
+  }
+
+  /// Must be called before each commit of DDL, once the cluster's format has reservations.
+  ///
+  /// @param created the new objects, whose locks the node may keep for a while ([Reservations])
+  public void reserve(SortedSet<Long> created, CatalogLease lease) {
+    manager.reservations.beforeCommit(created, lease.node(), holder.client::checkCancelled);
   }
 
   /// Takes a session-level lock that the session does not hold yet. It lasts until
@@ -244,6 +271,8 @@ public final class LockOwner implements AutoCloseable {
 
   /// Returns the transaction's locks, for its entry in the list of prepared transactions.
   public List<PreparedEntry.Held> toPrepare() {
+    manager.reservations.endBeforePrepare(
+        List.copyOf(holder.ofTransaction.values()), holder.client::checkCancelled);
     return holder.ofTransaction.values().stream()
         .map(it ->
             new PreparedEntry.Held(

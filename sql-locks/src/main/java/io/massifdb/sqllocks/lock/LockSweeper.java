@@ -75,7 +75,7 @@ final class LockSweeper {
   private Claim foreignIfEarlier(Claim claim) {
     return claim.id().incarnation() == manager.localClaims.incarnation()
         ? claim
-        : new Claim(claim.id(), claim.node(), Integer.MIN_VALUE, claim.mode(), claim.state());
+        : new Claim(claim.id(), claim.node(), Claim.EARLIER, claim.mode(), claim.state());
   }
 
   void sweepLater() {
@@ -107,13 +107,15 @@ final class LockSweeper {
         var _ = manager.localClaims.withdraw(each.localClaims());
       }
     }
+    manager.reservations.endExpired();
     if (seenActivity != manager.localClaims.activity()) {
       seenActivity = manager.localClaims.activity();
       sweepsLeft.set(SWEEPS_AFTER_WRITE);
     }
     // A claim is stored before its barrier is raised, so a barrier whose claim the scan misses is
-    // stale.
+    // stale. Only this node's own claims may be missing, under a reservation.
     Map<Claim.Id, LockName> stale = manager.local.barriers();
+    stale.keySet().removeIf(manager.localClaims::isLive);
     if (sweepsLeft.get() == 0 && stale.isEmpty()) {
       return;
     }

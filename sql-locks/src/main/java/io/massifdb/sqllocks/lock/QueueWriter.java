@@ -116,6 +116,14 @@ final class QueueWriter {
     }
   }
 
+  /// Whether nobody holds or awaits any of the locks. False if the queues cannot be read. Blocks.
+  boolean areEmpty(List<LockName> names) {
+    List<Request> reads = Each.map(names, it -> new Request.MetaGet(it.key()));
+    return Each.all(
+        sender.send(null, reads, Waits.CALL),
+        it -> it instanceof Answer.Value read && LockCodec.queue(read.value()).claims().isEmpty());
+  }
+
   LockQueue guessed(LockName name) {
     return LockCodec.queue(guesses.get(name));
   }

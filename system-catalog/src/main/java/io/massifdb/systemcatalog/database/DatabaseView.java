@@ -36,7 +36,9 @@ import io.massifdb.systemcatalog.listing.ListedRelations;
 import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.state.SystemState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -426,10 +428,12 @@ public final class DatabaseView {
 
   private RelationView view(TableDescriptor table) {
     List<Attribute> attributes = new ArrayList<>();
+    Map<Integer, Integer> numbers = new HashMap<>();
+    table.numberedColumns().forEach(it -> numbers.put(it.id(), numbers.size() + 1));
     for (ColumnDescriptor column : InheritedIdentities.of(catalog, table).visibleColumns()) {
       attributes.add(
           new Attribute(
-              table.columnNumber(column.id()),
+              numbers.getOrDefault(column.id(), 0),
               column.name(),
               column.type(),
               postgresVersion().listsLaterConstraints() ? column.rejectsNull() : !column.nullable(),

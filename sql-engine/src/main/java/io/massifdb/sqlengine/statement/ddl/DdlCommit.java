@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.JobDefinition;
 import io.massifdb.cluster.job.JobKind;
@@ -44,6 +46,8 @@ import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /// The steps of a transaction's DDL around its commit. Before the commit it takes the last locks.
@@ -86,8 +90,8 @@ public final class DdlCommit {
     this.executor = executor;
   }
 
-  /// Records the restarts of sequences, and waits for the transactions that rely on a partition
-  /// list that this transaction extends.
+  /// Records the restarts of sequences, waits for the transactions that rely on a partition list
+  /// that this transaction extends, and reserves the locks of its new relations.
   public void beforeCommit() {
     CatalogSnapshot before = transaction.schema().catalogBefore();
     if (before == null) {
@@ -111,6 +115,25 @@ public final class DdlCommit {
                     !owner.holds(LockName.object(table.id()).in(LockMode.ACCESS_EXCLUSIVE)))
                 .map(table -> LockName.partitions(table.id()).in(LockMode.ACCESS_EXCLUSIVE))
                 .toList());
+    if (version.isActive(FormatFeature.LOCK_RESERVATIONS)) {
+      transaction.locks().reserve(created(before, transaction.schema().catalog()));
+    }
+  }
+
+  /// Temporary relations are left out, since nobody locks them.
+  private static SortedSet<Long> created(CatalogSnapshot before, CatalogSnapshot after) {
+    SortedSet<Long> ids = new TreeSet<>();
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.before() == null
+          && change.after() instanceof Relation relation
+          && after
+              .schema(relation.schemaId())
+              .filter(it -> !CatalogNames.isTemporary(it.name()))
+              .isPresent()) {
+        ids.add(relation.id());
+      }
+    }
+    return ids;
   }
 
   private void recordRestarts(CatalogSnapshot before) {

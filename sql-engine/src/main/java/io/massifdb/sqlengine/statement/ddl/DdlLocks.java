@@ -57,7 +57,9 @@ final class DdlLocks {
   private final @Nullable LockMode mode;
   private final Map<LockName, LockMode> objects = new LinkedHashMap<>();
   private final Set<LockRequest> others = new LinkedHashSet<>();
+  private final Set<LockRequest> names = new LinkedHashSet<>();
   private final CatalogReads writes = new CatalogReads();
+  private boolean brief;
 
   DdlLocks(
       Statement statement,
@@ -276,11 +278,18 @@ final class DdlLocks {
     return this;
   }
 
+  /// Declares whether the statement commits at once and can be run again. It then claims its names
+  /// only to wait for a transaction that holds one. The commit's validation catches a race.
+  DdlLocks brief(boolean isBrief) {
+    brief = isBrief;
+    return this;
+  }
+
   /// Adds a weak lock on all that the statement relies on.
   DdlLocks reading() {
     writes.forEachName((scope, name) -> {
       if (scope == 0 || (isShared(scope) && !CatalogNames.isTemporary(name))) {
-        others.add(LockName.name(scope, name).in(LockMode.EXCLUSIVE));
+        (brief ? names : others).add(LockName.name(scope, name).in(LockMode.EXCLUSIVE));
       }
     });
     Stream.concat(schema.takeRecentReads().stream(), writes.objects().stream())
@@ -297,6 +306,9 @@ final class DdlLocks {
                 objects.entrySet().stream().map(it -> it.getKey().in(it.getValue())),
                 others.stream())
             .toList());
+    if (!names.isEmpty() && !locks.owner().areFree(Each.map(names, LockRequest::name))) {
+      locks.lockForDdl(List.copyOf(names));
+    }
   }
 
   /// PostgreSQL also takes SHARE, to rebuild the indexes. That decides whether a later request for

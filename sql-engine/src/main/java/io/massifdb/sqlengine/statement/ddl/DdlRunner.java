@@ -59,6 +59,7 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.systemcatalog.dependency.IndexZoneRules;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -439,6 +440,7 @@ public final class DdlRunner {
         .changing(change)
         .emptying(moving)
         .forJobs(inJob ? change.newIndexes() : List.of())
+        .brief(alone && !(statement instanceof Ddl.CreateTableAs))
         .reading()
         .take();
     sendNotices(change);
@@ -578,7 +580,8 @@ public final class DdlRunner {
       }
       points.of(alter).forEach(ranges::unsplitAt);
     } else {
-      points.of(alter).forEach(ranges::splitAt);
+      // From the highest key down, each split cuts a range that already has a leader.
+      points.of(alter).stream().sorted(Comparator.reverseOrder()).forEach(ranges::splitAt);
     }
   }
 }

@@ -373,6 +373,15 @@ public enum PlantedBug {
   BARRIER_IGNORED(
       "a gateway grants a weak lock beside a strong one",
       no("sqllocks.lock.LocalLocks", "isBarred")),
+  RESERVATION_IGNORED(
+      "a gateway grants a weak lock on a table that its creator's node has reserved",
+      no("sqllocks.lock.LocalLocks", "isReserved")),
+  RESERVED_TWICE(
+      "a node grants conflicting locks on a table that it has reserved",
+      no("sqllocks.lock.LocalLocks", "hasRival")),
+  DEFERRED_WITHOUT_BARRIER(
+      "a reservation ends before the locks under it have their barriers",
+      yes("sqllocks.lock.Reservations", "raiseBarriers")),
   LOCK_GRANTED_TWICE(
       "a lock queue grants conflicting claims", no("sqllocks.lock.Claim", "conflictsWith")),
 
@@ -625,7 +634,12 @@ public enum PlantedBug {
     List<WorkloadKind> able =
         switch (this) {
           case EXPIRY_NOT_CHECKED, OLD_DEFINITION_USED -> List.of(DDL);
-          case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED -> List.of(WorkloadKind.MIGRATIONS);
+          case CHANGE_DOES_NOT_WAIT,
+              BARRIER_IGNORED,
+              RESERVATION_IGNORED,
+              RESERVED_TWICE,
+              DEFERRED_WITHOUT_BARRIER ->
+              List.of(WorkloadKind.MIGRATIONS);
           case LOCK_GRANTED_TWICE, EVICTION_IGNORED, ADVISORY_LOCK_EVICTED ->
               List.of(WorkloadKind.MUTEX);
           case KEPT_HOLDERS_FORGOTTEN,
@@ -915,6 +929,8 @@ public enum PlantedBug {
           "rangestore.replica.HistoryGuardTest#aCollectorWhoReadTheHoldsEarlierIsTurnedAway";
       case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED, LOCK_GRANTED_TWICE ->
           "simulation.TableLocksTest#modesConflictAsInPostgresql";
+      case RESERVATION_IGNORED, RESERVED_TWICE, DEFERRED_WITHOUT_BARRIER ->
+          "simulation.ReservedLocksTest#modesConflictAsOnOtherTables";
       case COPY_NOT_REVOKED, POINT_WRITE_KEEPS_COPIES -> local + "aPointWriteIsSeenAtOnce";
       case COPY_BEHIND_BARRIER, COPY_NOT_PINNED ->
           local + "aWriterWaitsForACommitThatReliesOnAMirror";

@@ -18,13 +18,19 @@ final class MigrationWorkload implements Workload {
   /// Only this client adds and drops the key, so it knows when the key is there.
   private static final int KEY_KEEPER = 1;
 
+  /// Only this client creates new tables.
+  private static final int CREATOR = 2;
+
+  static final List<String> COLUMN_COPY =
+      List.of(
+          "ALTER TABLE entries ADD w BIGINT",
+          "UPDATE entries SET w = v",
+          "ALTER TABLE entries DROP v",
+          "ALTER TABLE entries RENAME w TO v");
+
   private static final List<List<String>> COPIES =
       List.of(
-          List.of(
-              "ALTER TABLE entries ADD w BIGINT",
-              "UPDATE entries SET w = v",
-              "ALTER TABLE entries DROP v",
-              "ALTER TABLE entries RENAME w TO v"),
+          COLUMN_COPY,
           List.of(
               "ALTER TABLE entries RENAME TO former",
               "CREATE TABLE " + ENTRIES,
@@ -34,6 +40,7 @@ final class MigrationWorkload implements Workload {
   private final Isolation keyIsolation;
   private final Set<Long> acknowledged = new TreeSet<>();
   private final Set<Long> aborted = new TreeSet<>();
+  private final NewTables newTables = new NewTables();
   private long lastId;
 
   /// @param keyIsolation of the transactions on the foreign key's tables
@@ -60,10 +67,14 @@ final class MigrationWorkload implements Workload {
     SeededRandom random = actor.tolerating("23503").random();
     if (actor.number() == KEY_KEEPER && random.chance(0.3)) {
       addAndDropKey(actor);
+    } else if (actor.number() == CREATOR && random.chance(0.3)) {
+      newTables.createAndMigrate(actor);
     } else if (random.chance(0.05)) {
       var _ = run(actor, BEGIN, COPIES.get(random.nextInt(COPIES.size())));
     } else if (random.chance(0.1)) {
-      var _ = finish(actor);
+      var _ = checkEntries(actor);
+    } else if (random.chance(0.2)) {
+      newTables.insert(actor);
     } else if (random.chance(0.5)) {
       insert(actor);
     } else {
@@ -135,6 +146,11 @@ final class MigrationWorkload implements Workload {
 
   @Override
   public boolean finish(Actor actor) {
+    return checkEntries(actor)
+        && actor.transact(BEGIN, () -> newTables.check(actor)) == ClientOutcome.COMMITTED;
+  }
+
+  private boolean checkEntries(Actor actor) {
     Set<Long> missing = new TreeSet<>(acknowledged);
     return actor.transact(
             BEGIN,

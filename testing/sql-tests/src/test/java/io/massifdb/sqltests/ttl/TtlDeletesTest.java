@@ -280,6 +280,25 @@ class TtlDeletesTest {
     run(sql, "DROP TABLE " + table);
   }
 
+  /// Each sweep would free only the few rows that happen to follow their children.
+  @ParameterizedTest
+  @CsvSource({"scattered, id", "scattered_by_code, code"})
+  void aChainInAnyOrderIsReadTwiceAtMost(String table, String key) throws SQLException {
+    run(
+        sql,
+        """
+        CREATE TABLE %1$s (id int PRIMARY KEY, code int UNIQUE, p bigint REFERENCES %1$s (%2$s), e timestamptz);
+        CREATE INDEX ON %1$s (p);
+        INSERT INTO %1$s SELECT id, id, lag(id) OVER (ORDER BY md5(id::text)), %3$s FROM generate_series(1, 120) id\
+        """
+            .formatted(table, key, PAST));
+    TtlCounters counters = CLUSTER.running().nodes().getFirst().node().ttls().counters();
+    long before = counters.read();
+    awaitJob(table, "|succeeded|120|");
+    assertThat(counters.read() - before).isLessThanOrEqualTo(240);
+    run(sql, "DROP TABLE " + table);
+  }
+
   @Test
   void aTreeInPartitionsLosesAllButTheAncestorsOfALiveRow() throws SQLException {
     run(
