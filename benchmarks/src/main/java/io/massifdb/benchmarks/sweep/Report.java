@@ -12,7 +12,8 @@ final class Report {
       """
       | script | size | PostgreSQL, ms | MassifDB, ms | share | ten times: PostgreSQL, ms \
       | MassifDB, ms | share | growth: PostgreSQL | MassifDB | |
-      |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|""";
+      |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|\
+      """;
 
   /// Shorter runs are left out of the search for the worst, since a user hardly notices them.
   private static final double NOTICEABLE_MILLIS = 50;

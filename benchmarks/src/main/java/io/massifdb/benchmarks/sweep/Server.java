@@ -62,11 +62,16 @@ record Server(String address, String database, String user, String launcher, Pat
         .environment()
         .putAll(
             Map.of(
-                "PGHOST", address.substring(0, colon),
-                "PGPORT", address.substring(colon + 1),
-                "PGUSER", user,
-                "PGDATABASE", database,
-                "PGOPTIONS", "-c search_path=" + SEARCH_PATH));
+                "PGHOST",
+                address.substring(0, colon),
+                "PGPORT",
+                address.substring(colon + 1),
+                "PGUSER",
+                user,
+                "PGDATABASE",
+                database,
+                "PGOPTIONS",
+                "-c search_path=" + SEARCH_PATH));
     Process process = builder.start();
     try {
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -22,12 +22,16 @@ class SweepTest {
   @Test
   void aStatementEndsWhereTheNextLineIsNotIndented() {
     String text =
-        "-- script: a, b; size 7; batch; driver\r\n"
-            + "DO $$ x;\r\n"
-            + "  y $$;\r\n\r\n"
-            + "-- timed, each\r\n"
-            + "P;\r\n"
-            + "Q;";
+        """
+        -- script: a, b; size 7; batch; driver
+        DO $$ x;
+          y $$;
+
+        -- timed, each
+        P;
+        Q;\
+        """
+            .replace("\n", "\r\n");
     assertThat(Scripts.parse(text))
         .containsExactly(
             new Script(

@@ -3,11 +3,11 @@ package io.massifdb.expression.collect;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /// Remembers what a function has made of a few recent texts, for callers that get the same text row
 /// after row. It holds the results weakly, so it takes no memory beyond the next collection. The
 /// results must be immutable. Thread-safe.
-import org.jspecify.annotations.Nullable;
-
 public final class RecentTexts<T> {
   private static final int SLOTS = 16;
 

@@ -20,6 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /// Lets a node that runs a migration lock the objects that it has just created without any message
 /// (ADR 0183). Thread-safe.
 ///
@@ -28,10 +32,6 @@ import java.util.function.Supplier;
 /// memory, and *defers* the claims. The reservation ends when another node wants one of the locks,
 /// when two of the node's own sessions conflict, or after a minute. The deferred claims then get
 /// their places in the queues and their barriers, and are ordinary claims from there on.
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 final class Reservations {
   private static final Logger LOG = LoggerFactory.getLogger(Reservations.class);
   private static final long LIFETIME_NANOS = Duration.ofMinutes(1).toNanos();

@@ -4,6 +4,9 @@ import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.vector.Accumulator;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /// An aggregate over a frame that moves forward through a partition.
 ///
 /// The frame has two parts. New rows go into the accumulator of the back. Each row of the front has
@@ -11,9 +14,6 @@ import java.util.function.ObjIntConsumer;
 /// the front is used up, the whole frame becomes the front. Each row is thus added at most twice.
 ///
 /// An aggregate that cannot merge states has no front, and begins again whenever the start moves.
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-
 final class MovingAggregate {
   private final Supplier<Accumulator> empty;
   private final ObjIntConsumer<Accumulator> addRow;

@@ -3,12 +3,12 @@ package io.massifdb.expression.function.json;
 import io.massifdb.expression.collect.RecentTexts;
 import io.massifdb.expression.memory.Headroom;
 import java.util.HashMap;
-/// Finds the parts of a document's top level. A loop or a join that asks for each part of one large
-/// document takes it apart only once.
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
+/// Finds the parts of a document's top level. A loop or a join that asks for each part of one large
+/// document takes it apart only once.
 final class JsonIndex {
   /// Shorter documents are taken apart at each call.
   private static final int REMEMBERED_LENGTH_MIN = 256;

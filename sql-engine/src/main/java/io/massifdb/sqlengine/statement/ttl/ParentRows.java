@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.statement.ttl;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -12,8 +14,6 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
-/// Finds the rows of a leaf that other rows of it refer to. Deleting a row may be what frees its
-/// parent, so a job that tries the parents next gets through a chain in any order of keys.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +22,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
+/// Finds the rows of a leaf that other rows of it refer to. Deleting a row may be what frees its
+/// parent, so a job that tries the parents next gets through a chain in any order of keys.
 final class ParentRows {
   /// @param ordinals those of the referring columns, in the order of the index's keys
   private record Link(IndexLayout index, List<Integer> ordinals) {}
@@ -51,7 +53,9 @@ final class ParentRows {
           .filter(it -> it.referable() && it.state().isPublic())
           .filter(it -> referring.keySet().containsAll(it.keyOrdinals()))
           .findFirst()
-          .ifPresent(it -> links.add(new Link(it, Each.map(it.keyOrdinals(), referring::get))));
+          .map(it ->
+              new Link(it, Each.map(it.keyOrdinals(), at -> requireNonNull(referring.get(at)))))
+          .ifPresent(links::add);
     }
   }
 
@@ -61,7 +65,8 @@ final class ParentRows {
     for (Link link : links) {
       SortedSet<Key> referenced = new TreeSet<>();
       for (KeyValue row : rows) {
-        @Nullable Object[] columns = decoded(layout.primary(), row.key(), row.value());
+        @Nullable Object[] columns =
+            decoded(layout.primary(), row.key(), requireNonNull(row.value()));
         List<@Nullable Object> values = new ArrayList<>();
         link.ordinals().forEach(ordinal -> values.add(columns[ordinal]));
         if (!values.contains(null)) {

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /// A part of [MigrationWorkload] on tables that are so new that their creator's node has reserved
 /// their locks. One client creates a table and copies its column at once, while the others insert
 /// into it. No acknowledged value may be lost.
-import org.jspecify.annotations.Nullable;
-
 final class NewTables {
   private static final String BEGIN = Isolation.READ_COMMITTED.begin();
 

@@ -135,7 +135,8 @@ class LinearWorkTest {
 
   /// A single run may include the loading of classes, or the node's background work.
   private static long leastWork(int size, String setUp, String sql) throws SQLException {
-    return Math.min(work(size, setUp, sql), work(size, setUp, sql));
+    long first = work(size, setUp, sql);
+    return Math.min(first, work(size, setUp, sql));
   }
 
   private static long work(int size, String setUp, String sql) throws SQLException {
