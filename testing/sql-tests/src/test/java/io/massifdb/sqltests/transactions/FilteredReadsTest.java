@@ -54,8 +54,11 @@ class FilteredReadsTest {
     run(
         writer,
         "SET statement_timeout = '20s'",
+        // If an automatic ANALYZE saw the table empty, joins would read all of it first.
+        "BEGIN",
         "DELETE FROM t; DELETE FROM held; DELETE FROM loose; DELETE FROM parent",
         "INSERT INTO t VALUES (1, 'a', 10, 0), (2, 'b', 20, 0), (3, 'a', 30, 0), (4, 'b', 40, 0)",
+        "COMMIT",
         "INSERT INTO parent VALUES ('p'), ('q'), ('r')",
         "INSERT INTO held VALUES (1, 'q', 0); INSERT INTO owned VALUES (1, 'p', 0), (2, 'q', 0)");
   }
