@@ -57,6 +57,7 @@ final class ScriptRun {
     // The clean-up has its own session, which a failed script cannot have left in a block.
     try (Connection owner = server.connect(script.traits());
         Statement statement = owner.createStatement()) {
+      statement.execute("SET lock_timeout = " + limit.toMillis());
       clear(statement);
       statement.execute("CREATE SCHEMA sweep");
       try (Connection connection = server.connect(script.traits())) {

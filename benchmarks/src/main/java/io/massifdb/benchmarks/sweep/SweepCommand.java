@@ -102,7 +102,10 @@ public final class SweepCommand implements Callable<Integer> {
     if (scripts.isEmpty()) {
       return refuse("--scripts matches no script");
     }
-    Server massif = prepared(massifAddress, "massif", launcher);
+    // The shell runs in the scratch folder.
+    String shell =
+        launcher.contains("/") ? Path.of(launcher).toAbsolutePath().toString() : launcher;
+    Server massif = prepared(massifAddress, "massif", shell);
     Server postgres = prepared(postgresAddress, "postgres", "");
     List<Result> results = sweep(scripts, postgres, massif);
     System.out.print(Report.of(results));
