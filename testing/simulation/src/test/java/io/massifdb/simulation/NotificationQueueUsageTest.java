@@ -2,6 +2,7 @@ package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -9,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class NotificationQueueUsageTest {
   private static final String USED = "SELECT sign(pg_notification_queue_usage())";
 
-  private final ThreeSessions s = new ThreeSessions();
+  /// A shortened catalog lease would end when the oracle moves, and with it a long procedure.
+  private final ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
 
   @Test
   void notificationsCountUntilTheirListenerEndsItsTransaction() {
