@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.AppendOperator;
@@ -56,6 +57,9 @@ import io.massifdb.execution.write.InsertOperator;
 import io.massifdb.execution.write.InsteadOfOperator;
 import io.massifdb.execution.write.TargetRows;
 import io.massifdb.execution.write.UpdateOperator;
+import io.massifdb.execution.write.WritingOperator;
+import io.massifdb.execution.write.erasure.ErasableScans;
+import io.massifdb.execution.write.erasure.ErasingScan;
 import io.massifdb.execution.write.partition.LeafWriters;
 import io.massifdb.execution.write.partition.PartitionedWriteOperator;
 import io.massifdb.execution.write.step.MergeOperator;
@@ -131,6 +135,18 @@ public final class OperatorFactory implements OperatorBuilder {
   /// The CTEs whose rows the operators of a trial may read, but not compute.
   private final Set<CteRows> foreignCtes = new HashSet<>();
 
+  /// They outlast the creation of their operators, since partitions get theirs at run time.
+  private final List<ErasingDelete> erasingDeletes = new ArrayList<>(0);
+
+  private static final class ErasingDelete {
+    final Map<IndexScan, TableLayout> scans;
+    @Nullable WritingOperator operator;
+
+    ErasingDelete(Map<IndexScan, TableLayout> scans) {
+      this.scans = scans;
+    }
+  }
+
   public OperatorFactory(ExecutionContext session) {
     this(session, new ScopedEvaluation(session.evaluation()));
   }
@@ -172,7 +188,7 @@ public final class OperatorFactory implements OperatorBuilder {
       return new ValuesOperator(rows, batchRows(plan), scope, context.parts());
     }
     return switch (plan) {
-      case IndexScan scan -> new ScanOperator(scan, context.data(), scope, context.parts());
+      case IndexScan scan -> scan(scan);
       case PhysicalPlan.InvertedScan scan -> new InvertedScanOperator(scan, context, scope);
       case PhysicalPlan.VectorScan scan ->
           new VectorScanOperator(scan, context, scope, () -> create(scan.exact()));
@@ -182,7 +198,7 @@ public final class OperatorFactory implements OperatorBuilder {
       case PhysicalPlan.LockRows lock -> lockRows(lock);
       case PhysicalPlan.Append append ->
           readsAhead(append) ? partitionsAhead(append) : partitions(append, all -> all);
-      case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
+      case PhysicalPlan.PartitionedWrite write -> erasing(write, () -> partitionedWrite(write));
       case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
       case Values values -> new ValuesOperator(values, batchRows(plan), scope, context.parts());
@@ -229,8 +245,37 @@ public final class OperatorFactory implements OperatorBuilder {
           new UpdateOperator(
               update, create(update.input()), targets(update), Executor::findsRow, context);
       case Delete delete ->
-          new DeleteOperator(delete, create(delete.input()), targets(delete), context);
+          erasing(
+              delete,
+              () -> new DeleteOperator(delete, create(delete.input()), targets(delete), context));
     };
+  }
+
+  private Operator scan(IndexScan plan) {
+    for (ErasingDelete delete : erasingDeletes) {
+      TableLayout table = delete.scans.get(plan);
+      if (table != null) {
+        return new ErasingScan(
+            plan,
+            table,
+            context,
+            () -> !changed.tracks(table),
+            rows -> Objects.requireNonNull(delete.operator).count(rows));
+      }
+    }
+    return new ScanOperator(plan, context.data(), evaluation, context.parts());
+  }
+
+  /// Creates the operator of a statement, whose scans may erase rows if it is a DELETE.
+  private Operator erasing(PhysicalPlan.Mutation plan, Supplier<WritingOperator> operator) {
+    Map<IndexScan, TableLayout> scans = ErasableScans.of(plan, context.parts());
+    if (scans.isEmpty() || context.isRowByRow(plan)) {
+      return operator.get();
+    }
+    ErasingDelete delete = new ErasingDelete(scans);
+    erasingDeletes.add(delete);
+    delete.operator = operator.get();
+    return delete.operator;
   }
 
   private Operator partition(PhysicalPlan read) {
@@ -359,7 +404,7 @@ public final class OperatorFactory implements OperatorBuilder {
         plan, create(plan.input()), update, changed, Executor::findsRow, context);
   }
 
-  private Operator partitionedWrite(PhysicalPlan.PartitionedWrite plan) {
+  private WritingOperator partitionedWrite(PhysicalPlan.PartitionedWrite plan) {
     if (enclosing != null) {
       Object part = isInMerge() ? enclosing : plan;
       if (isInMerge() && context.isRowByRow(plan)) {

@@ -119,6 +119,22 @@ public sealed interface Answer {
     }
   }
 
+  /// Answers Erase.
+  ///
+  /// @param rows how many rows were deleted
+  /// @param visited how many rows were examined
+  /// @param at the highest timestamp of the intents; ZERO without any
+  /// @param stretches ascending spans whose rows at S are exactly the deleted ones
+  /// @param left the ascending keys of the selected rows that were not deleted
+  record Erased(
+      long rows,
+      long visited,
+      Timestamp at,
+      List<KeySpan> stretches,
+      List<Key> left,
+      @Nullable Key resume)
+      implements Answer {}
+
   /// Answers ReadChanges.
   record Changes(ChangePage page) implements Answer {}
 

@@ -65,7 +65,9 @@ public enum FormatFeature {
   MORE_EXTENSIONS(16),
 
   /// A node that is busy with DDL keeps the locks of the objects that it has created.
-  LOCK_RESERVATIONS(16);
+  LOCK_RESERVATIONS(16),
+  /// One entry stands for the deletions of many rows, which a range selects by itself.
+  ERASURES(16);
 
   private final int version;
 

@@ -531,6 +531,15 @@ public sealed interface Request {
       }
     }
 
+    /// Deletes the rows at S that the program selects, in a leading part of the span (R20). It
+    /// waits for no writer, but leaves contended rows to the sender. The batch has the header of a
+    /// transaction with a PENDING record, and the answer is [Answer.Erased].
+    ///
+    /// @param program as for a [Scan]; null selects all rows
+    /// @param listsRows asks for [Answer.Erased#stretches]
+    record Erase(KeySpan span, byte @Nullable [] program, int sequence, boolean listsRows)
+        implements Upkeep {}
+
     /// Asks for one page of [Answer.Changes], of about `byteLimit` bytes. The spans must be in one
     /// range. Refused with `TOO_OLD` if garbage collection has passed the query.
     ///

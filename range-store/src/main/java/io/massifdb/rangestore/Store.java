@@ -19,6 +19,7 @@ import io.massifdb.raft.EntryType;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.check.ReplicaChecks;
 import io.massifdb.rangestore.engine.EngineFailure;
+import io.massifdb.rangestore.erasures.ErasingEngine;
 import io.massifdb.rangestore.lease.TimestampCache;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.log.LogShrinking;
@@ -87,11 +88,12 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     this.configuration = configuration;
     StoreSettings.takeDefaults(configuration);
     this.log = log;
+    ErasingEngine engine = new ErasingEngine(seams.engine());
     services =
         new StoreServices(
             configuration.node(),
-            seams.engine(),
-            new StoreCaches(seams.clock(), configuration.rows(), seams.engine()),
+            engine,
+            new StoreCaches(seams.clock(), configuration.rows(), engine),
             seams.clock(),
             seams.scheduler(),
             ports.sender(),
@@ -132,7 +134,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
             configuration.loop(),
             new LoopSeams(
                 seams.clock(), seams.random(), seams.scheduler(), seams.transport(), seams.disk()),
-            seams.engine(),
+            engine.asStored(),
             log,
             new Factory(),
             failure);

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer;
 
+import io.massifdb.kvapi.KeySpans;
 import org.jspecify.annotations.Nullable;
 
 /// The chunks of a scan, fetched on demand. Confined to the transaction's thread.
@@ -14,6 +15,12 @@ public interface ScanCursor extends AutoCloseable {
 
   /// Returns how many rows the ranges have visited so far.
   long visited();
+
+  /// Returns the spans that later chunks would read. Returns null if there are none, or if the scan
+  /// has yet to deliver rows of other spans.
+  default @Nullable KeySpans unread() {
+    return null;
+  }
 
   /// Ends the scan. The commit still validates what was fetched.
   @Override

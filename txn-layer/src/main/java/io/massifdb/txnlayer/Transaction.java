@@ -25,6 +25,8 @@ public interface Transaction {
 
   TransactionWrites writes();
 
+  TransactionErasures erasures();
+
   TransactionStatements statements();
 
   TableMirrors mirrors();

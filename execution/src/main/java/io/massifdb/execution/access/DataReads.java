@@ -58,6 +58,11 @@ public interface DataReads {
       return 0;
     }
 
+    /// See [io.massifdb.txnlayer.ScanCursor#unread].
+    default @Nullable KeySpans unread() {
+      return null;
+    }
+
     @Override
     void close();
   }

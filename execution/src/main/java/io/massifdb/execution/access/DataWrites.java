@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.planner.plan.Parents;
 import io.massifdb.txnlayer.HeldWrites;
+import io.massifdb.txnlayer.TransactionErasures;
 import io.massifdb.txnlayer.TransactionWrites;
 import java.util.List;
 import java.util.function.Function;
@@ -76,6 +77,10 @@ public interface DataWrites {
     ///
     /// @param readsThem whether the statement has yet to read some of their keys
     boolean mayCheckLate(List<KeySpan> indexes, boolean readsThem);
+
+    default TransactionErasures erasures() {
+      return TransactionErasures.NONE;
+    }
 
     /// See [TransactionWrites#flush].
     void flush();

@@ -114,6 +114,11 @@ public record DirectReads(Transaction transaction, boolean guards, @Nullable Flo
     }
 
     @Override
+    public @Nullable KeySpans unread() {
+      return cursor.unread();
+    }
+
+    @Override
     public long visited() {
       return cursor.visited();
     }

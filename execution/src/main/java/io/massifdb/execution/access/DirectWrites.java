@@ -19,6 +19,7 @@ import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionErasures;
 import io.massifdb.txnlayer.TransactionReads;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,6 +157,11 @@ public record DirectWrites(Transaction transaction, boolean checksLate, WaitPoli
     return !transaction.statements().hasSetSavepoint()
         && (transaction.isolation() != IsolationLevel.SERIALIZABLE
             || !(readsThem || Each.any(indexes, transaction.reads()::validatesReadIn)));
+  }
+
+  @Override
+  public TransactionErasures erasures() {
+    return transaction.erasures();
   }
 
   @Override

@@ -52,6 +52,11 @@ public final class PlanProfile {
     return new MeasuredChunks(chunks, scan, this);
   }
 
+  /// Counts rows that a node has dealt with, but not delivered.
+  public void addRows(PhysicalPlan node, long rows) {
+    measure(node).rows += rows;
+  }
+
   /// Marks the node as running until [#leave]. Both return the current time.
   long enter(PhysicalPlan node) {
     settle();

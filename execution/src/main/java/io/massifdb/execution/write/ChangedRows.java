@@ -53,7 +53,7 @@ public final class ChangedRows implements AutoCloseable {
     tracked.add(table.tableId());
   }
 
-  boolean tracks(TableLayout table) {
+  public boolean tracks(TableLayout table) {
     return tracked.contains(table.tableId())
         || (!partitionWriters.isEmpty() && hasSeveralWriters(table.tableId()));
   }

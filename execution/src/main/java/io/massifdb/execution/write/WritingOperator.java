@@ -106,7 +106,8 @@ public abstract class WritingOperator implements MutationOperator {
     }
   }
 
-  protected final void count(long rows) {
+  /// Adds to the rows that the statement reports as written.
+  public final void count(long rows) {
     affected += rows;
   }
 

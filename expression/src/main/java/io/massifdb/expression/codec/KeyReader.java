@@ -70,6 +70,20 @@ public final class KeyReader {
     return value;
   }
 
+  /// Passes a value, if possible without decoding it.
+  public void skip(KeyColumn column) {
+    switch (column.type().kind().datum()) {
+      case TEXT, BYTES -> {
+        inversion = column.descending() ? 0xff : 0;
+        for (boolean isInside = next() == 1; isInside; ) {
+          isInside = next() != 0 || next() != 1;
+        }
+        inversion = 0;
+      }
+      default -> read(column);
+    }
+  }
+
   /// Sets a row of a vector of the column's type.
   public void readInto(KeyColumn column, Vector target, int at) {
     if (!(target instanceof LongVector longs) || column.type().kind() == TypeKind.BOOLEAN) {

@@ -80,7 +80,7 @@ public final class EntryReader {
     for (int i = 0; i < keyPlaces.length; i++) {
       KeyColumn column = program.keyColumns().get(i);
       if (keyPlaces[i] == UNWANTED) {
-        reader.read(column);
+        reader.skip(column);
       } else {
         reader.readInto(column, target[keyPlaces[i]], at);
       }

@@ -53,7 +53,9 @@ public final class ScanProgramEvaluator implements ScanEvaluator {
       return ScanEvaluator.super.selection(filter); // Its choice of a row depends on the others.
     }
     try {
-      return new RowSelection(scans.get(filter.program()).program(), filter.wholeRows());
+      return EntriesOfRows.isEncodedIn(filter.program())
+          ? new EntriesOfRows(filter.program())
+          : new RowSelection(scans.get(filter.program()).program(), filter.wholeRows());
     } catch (SqlException exception) {
       throw SqlFailures.toProgramFailure(exception);
     }

@@ -75,6 +75,7 @@ final class AnswerCodec {
               .setLiveKeys(size.liveKeys())
               .setDeadVersions(size.deadVersions());
       case Answer.Changes changes -> builder.setChanges(ChangesCodec.toProto(changes.page()));
+      case Answer.Erased erased -> builder.setErased(ErasureCodec.toProto(erased));
       case Answer.Done() -> builder.setDone(EMPTY);
       case Answer.MetaConflict conflict -> {
         KvProto.MetaConflict.Builder present = KvProto.MetaConflict.newBuilder();
@@ -141,6 +142,7 @@ final class AnswerCodec {
       case SIZE ->
           new Answer.Size(answer.getSize(), answer.getLiveKeys(), answer.getDeadVersions());
       case CHANGES -> ChangesCodec.of(answer.getChanges());
+      case ERASED -> ErasureCodec.of(answer.getErased());
       case DONE -> new Answer.Done();
       case META_CONFLICT ->
           new Answer.MetaConflict(

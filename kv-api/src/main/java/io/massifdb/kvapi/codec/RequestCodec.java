@@ -275,6 +275,7 @@ final class RequestCodec {
             PartsCodec.key(transfer.getKey()), new NodeId(transfer.getTarget()));
       }
       case CLOSE_TIMESTAMPS -> UpkeepCodec.of(request.getCloseTimestamps());
+      case ERASE -> ErasureCodec.of(request.getErase());
       case INGEST -> UpkeepCodec.of(request.getIngest());
       case READ_CHANGES -> ChangesCodec.of(request.getReadChanges());
       case KEEP_HISTORY -> ChangesCodec.of(request.getKeepHistory());

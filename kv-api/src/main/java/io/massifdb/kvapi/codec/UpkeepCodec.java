@@ -31,6 +31,7 @@ final class UpkeepCodec {
       case Request.Upkeep.AnnounceCommit commit -> into.setAnnounceCommit(announcement(commit));
       case Request.Upkeep.DelegatedCommit commit -> into.setDelegatedCommit(delegation(commit));
       case Request.Upkeep.Ingest ingest -> into.setIngest(ingest(ingest));
+      case Request.Upkeep.Erase erase -> into.setErase(ErasureCodec.toProto(erase));
       case Request.Upkeep.ReadChanges read -> into.setReadChanges(ChangesCodec.toProto(read));
       case Request.Upkeep.KeepHistory keep -> into.setKeepHistory(ChangesCodec.toProto(keep));
       case Request.Upkeep.MeasureSpan measure ->

@@ -55,7 +55,7 @@ public final class WriteBatch {
     append(key);
   }
 
-  /// Deletes [from, to). Use it only for whole ranges, because range tombstones slow readers down.
+  /// Deletes [from, to). Use it only for many entries, because range tombstones slow readers down.
   public void deleteRange(Family family, byte[] from, byte[] to) {
     record(DELETE_RANGE, family);
     append(from);
@@ -137,10 +137,7 @@ public final class WriteBatch {
       int tag = buffer[position[0]++] & 0xFF;
       Family family = Family.ofId(readVarint(position));
       if (only != null && family != only) {
-        skipBytes(position);
-        if (tag != DELETE) {
-          skipBytes(position);
-        }
+        skipOperands(tag, position);
         continue;
       }
       byte[] key = readBytes(position);
@@ -159,10 +156,7 @@ public final class WriteBatch {
     while (position[0] < size) {
       int tag = buffer[position[0]++] & 0xFF;
       if (readVarint(position) != family.id()) {
-        skipBytes(position);
-        if (tag != DELETE) {
-          skipBytes(position);
-        }
+        skipOperands(tag, position);
         continue;
       }
       byte[] key = readBytes(position);
@@ -176,6 +170,40 @@ public final class WriteBatch {
         default -> throw new IllegalArgumentException("write batch tag " + tag);
       }
     }
+  }
+
+  public void forEachRangeDeletion(RangeVisitor visitor) {
+    int[] position = {HEADER_BYTES};
+    while (position[0] < size) {
+      int tag = buffer[position[0]++] & 0xFF;
+      int family = readVarint(position);
+      if (tag == DELETE_RANGE) {
+        visitor.deleted(Family.ofId(family), readBytes(position), readBytes(position));
+      } else {
+        skipOperands(tag, position);
+      }
+    }
+  }
+
+  private void skipOperands(int tag, int[] position) {
+    skipBytes(position);
+    if (tag != DELETE) {
+      skipBytes(position);
+    }
+  }
+
+  /// Whether an operation concerns a key of the family in [lower, upper).
+  public boolean touches(Family family, byte[] lower, byte[] upper) {
+    boolean[] found = {false};
+    forEachSpan(
+        family,
+        (key, end) ->
+            found[0] |=
+                Arrays.compareUnsigned(key, upper) < 0
+                    && (end == null
+                        ? Arrays.compareUnsigned(key, lower) >= 0
+                        : Arrays.compareUnsigned(end, lower) > 0));
+    return found[0];
   }
 
   /// Calls the visitor for each operation, without copying the keys or values of single entries.
@@ -197,12 +225,23 @@ public final class WriteBatch {
     }
   }
 
+  /// Copies a view that an [EntryVisitor] has received.
+  public static byte[] bytesOf(ByteBuffer view) {
+    byte[] bytes = new byte[view.remaining()];
+    view.get(view.position(), bytes);
+    return bytes;
+  }
+
   /// Receives views into the batch, which it must not change.
   public interface EntryVisitor {
     /// @param value null for a delete
     void entry(Family family, ByteBuffer key, @Nullable ByteBuffer value);
 
     default void deletedRange(Family family, byte[] from, byte[] to) {}
+  }
+
+  public interface RangeVisitor {
+    void deleted(Family family, byte[] from, byte[] to);
   }
 
   public interface SpanVisitor {

@@ -34,9 +34,9 @@ public interface VersionCache {
   /// cache that answers questions about records needs to know.
   default void recorded(Timestamp begin) {}
 
-  /// Reports that anything in the span may have changed: by a cleared span, an ingested file, a
-  /// snapshot, or the removal of the replica. A cache of one range gets the same report for the
-  /// span that it gains in a merge.
+  /// Reports that anything in the span may have changed: by a cleared span, an erasure, an ingested
+  /// file, a snapshot, or the removal of the replica. A cache of one range gets the same report for
+  /// the span that it gains in a merge.
   ///
   /// @param newest an upper bound for the versions that the span has gained
   void replaced(KeySpan span, Timestamp newest);

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.intents.Intent;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -191,6 +192,30 @@ public final class ConcurrencyControl {
         }
       }
       return null;
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /// Returns those of the ascending keys at which a deletion would wait for a lock of any kind.
+  public Set<Key> blockingDeletion(TransactionId transaction, List<Key> keys) {
+    Set<Key> found = new HashSet<>();
+    for (PredicateTable.Lock lock : predicates.before(transaction)) {
+      if (!keys.isEmpty()
+          && lock.span().overlaps(new KeySpan(keys.getFirst(), keys.getLast().next()))) {
+        return Set.copyOf(keys);
+      }
+    }
+    mutex.lock();
+    try {
+      for (int i = 0; i < keys.size() && !locks.isEmpty(); i++) {
+        Key key = keys.get(i);
+        if (locks.isBlocked(transaction, key, LockStrength.EXCLUSIVE)
+            || locks.isSpeculatedOn(transaction, key)) {
+          found.add(key);
+        }
+      }
+      return found;
     } finally {
       mutex.unlock();
     }

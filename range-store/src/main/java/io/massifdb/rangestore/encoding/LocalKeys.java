@@ -23,6 +23,7 @@ import java.util.List;
 /// - `0xFB, range id`: the locks that a lease handed over to the next one
 /// - `0xFC, range id`: the history threshold, absent until versions are moved
 /// - `0xFD, first key, B, strength, end key`: a prepared lock, which a split cuts
+/// - `0xFE, end key`: a committed erasure, which a split cuts
 public final class LocalKeys {
   private static final Key RECORDS = Key.of(0xF8);
 
@@ -31,6 +32,7 @@ public final class LocalKeys {
   private static final int LEFT_LOCKS = 0xFB;
   private static final int HISTORY_THRESHOLD = 0xFC;
   private static final int PREPARED_LOCKS = 0xFD;
+  private static final Key ERASURES = Key.of(0xFE);
 
   private LocalKeys() {}
 
@@ -69,6 +71,7 @@ public final class LocalKeys {
     spans.add(span(Family.META, KeySpan.of(leftLocks(range.id()))));
     spans.add(span(Family.META, KeySpan.of(historyThreshold(range.id()))));
     spans.add(span(Family.META, preparedLocks(keys)));
+    spans.add(span(Family.META, erasures(keys)));
     return spans;
   }
 
@@ -113,6 +116,24 @@ public final class LocalKeys {
   public static KeySpan records(KeySpan anchors) {
     Key start = Keys.append(RECORDS, anchors.start().bytes());
     return new KeySpan(start, Keys.append(RECORDS, anchors.end().bytes()));
+  }
+
+  /// Returns the key of the erasure whose span has this end.
+  public static Key erasure(Key end) {
+    return Keys.append(ERASURES, end.bytes());
+  }
+
+  public static boolean isErasure(ByteBuffer key) {
+    return key.hasRemaining() && key.get(key.position()) == ERASURES.bytes()[0];
+  }
+
+  public static Key endOfErasure(byte[] erasure) {
+    return new Key(Arrays.copyOfRange(erasure, 1, erasure.length));
+  }
+
+  /// All erasures whose last keys lie in the span.
+  public static KeySpan erasures(KeySpan span) {
+    return new KeySpan(erasure(span.start().next()), erasure(span.end().next()));
   }
 
   /// Returns the start of the keys of the prepared locks that begin at a key.

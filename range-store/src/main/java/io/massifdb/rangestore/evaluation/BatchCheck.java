@@ -43,7 +43,9 @@ public final class BatchCheck {
           && lock.strength().compareTo(LockStrength.KEY_SHARED) < 0) {
         return "prepared lock without a strength";
       }
-      if ((WriteEvaluation.isWrite(request) || request instanceof Request.PrepareLock)
+      if ((WriteEvaluation.isWrite(request)
+              || request instanceof Request.PrepareLock
+              || request instanceof Request.Upkeep.Erase)
           && (header == null || header.anchor() == null)) {
         return "write without an anchor";
       }

@@ -81,7 +81,7 @@ final class FilteredRefresh {
     int many = evaluation.reader.intents().limits().many();
     int undecided = 0;
     int judged = 0;
-    try (IntentCursor cursor = evaluation.reader.intentsIn(span)) {
+    try (IntentCursor cursor = evaluation.reader.foreignIntentsIn(span, evaluation.own())) {
       while (obstacles.size() <= many && cursor.advance()) {
         Key row = cursor.key();
         Intent intent = cursor.intent();

@@ -26,7 +26,7 @@ final class PreparedLockEvaluation {
   /// Locks one page of the span. Returns null if a conflict was recorded.
   static @Nullable Answer take(BatchEvaluation evaluation, Request.PrepareLock request) {
     KeySpan span = request.span();
-    KeySpan page = evaluation.page.spendOnIntents(evaluation.reader, span);
+    KeySpan page = evaluation.page.spendOnIntents(evaluation.reader, span, null);
     if (page == null) {
       return new Answer.Partial(span.start());
     }

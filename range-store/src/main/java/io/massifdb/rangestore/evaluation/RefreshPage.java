@@ -25,8 +25,8 @@ record RefreshPage(BatchEvaluation evaluation, KeySpan span, Timestamp from, boo
     boolean isUnwritten = evaluation.lease.written().isUnwrittenAfter(span, from);
     KeySpan page =
         isUnwritten
-            ? evaluation.page.spendOnIntents(evaluation.reader, span)
-            : evaluation.page.spendOnRefresh(evaluation.reader, span, from);
+            ? evaluation.page.spendOnIntents(evaluation.reader, span, evaluation.own())
+            : evaluation.page.spendOnRefresh(evaluation.reader, span, from, evaluation.own());
     return page == null ? null : new RefreshPage(evaluation, page, from, isUnwritten);
   }
 
@@ -63,7 +63,7 @@ record RefreshPage(BatchEvaluation evaluation, KeySpan span, Timestamp from, boo
   /// commit at or below `to`, even if they were written below `from` (scenario F26).
   private Map<Key, Intent> foreignIntents(Timestamp to) {
     Map<Key, Intent> found = new LinkedHashMap<>();
-    try (IntentCursor cursor = evaluation.reader.intentsIn(span)) {
+    try (IntentCursor cursor = evaluation.reader.foreignIntentsIn(span, evaluation.own())) {
       while (found.size() <= evaluation.reader.intents().limits().many() && cursor.advance()) {
         Intent intent = cursor.intent();
         if (evaluation.attempt.hides(intent, to, evaluation.own())) {

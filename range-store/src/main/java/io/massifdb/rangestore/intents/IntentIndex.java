@@ -255,7 +255,7 @@ public final class IntentIndex {
     int intents = 0;
     for (RunDirectory.Entry run : runs.overlapping(span)) {
       page = page == null ? run.span() : page.hull(run.span());
-      intents += run.size();
+      intents += run.weight();
       if (intents >= pageIntents) {
         break;
       }

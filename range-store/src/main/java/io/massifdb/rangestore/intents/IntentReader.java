@@ -2,10 +2,13 @@ package io.massifdb.rangestore.intents;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.rangestore.erasures.Erasure;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,9 @@ public final class IntentReader {
 
   private @Nullable IntentRun lastRun;
 
+  /// The part of its span for which [#lastRun] is complete.
+  private KeySpan lastPart = KeySpan.ALL;
+
   /// @param isPresentState the engine is not a snapshot, so the index's cached intents are valid
   public IntentReader(EngineReader engine, IntentIndex index, boolean isPresentState) {
     this.engine = engine;
@@ -39,7 +45,7 @@ public final class IntentReader {
       return single;
     }
     RunDirectory.Entry entry = index.runs().around(key);
-    IntentRun run = entry == null ? null : run(entry);
+    IntentRun run = entry == null ? null : run(entry, KeySpan.of(key));
     return run == null ? null : run.find(key);
   }
 
@@ -77,12 +83,15 @@ public final class IntentReader {
     return encoded == null || IntentRun.is(encoded) ? null : encoded;
   }
 
-  /// Returns null if the run was resolved after the caller found it, which takes a caller that has
-  /// latched none of its keys.
+  /// Returns a run with at least the intents in `part`. Returns null if an erasure has none there,
+  /// or if the run was resolved after the caller found it, which takes a caller that has latched
+  /// none of its keys.
   @SuppressWarnings("ReferenceEquality") // A rewritten run has a new entry that may be equal.
-  @Nullable IntentRun run(RunDirectory.Entry entry) {
-    if (entry != lastEntry) {
-      lastRun = IntentRun.read(engine, entry.span());
+  public @Nullable IntentRun run(RunDirectory.Entry entry, KeySpan part) {
+    if (entry != lastEntry || !lastPart.contains(part)) {
+      // Listing an erasure's rows takes a scan, which only a second lookup in it repays.
+      lastPart = entry.isErasure() && entry != lastEntry ? part : entry.span();
+      lastRun = IntentRun.read(engine, entry.span(), lastPart);
       lastEntry = entry;
     }
     return lastRun;
@@ -90,11 +99,30 @@ public final class IntentReader {
 
   /// Returns a run that the caller has latched.
   public IntentRun latchedRun(RunDirectory.Entry entry) {
-    IntentRun run = run(entry);
+    IntentRun run = run(entry, entry.span());
     if (run == null) {
       throw new AssertionError("the engine lacks the run " + entry);
     }
     return run;
+  }
+
+  /// Returns the run if it is an erasure that can be resolved as a whole. That fails if its
+  /// transaction has written one of its rows again, or if a committed erasure is in the way.
+  public @Nullable ErasureIntent wholeErasure(RunDirectory.Entry entry) {
+    if (!entry.isErasure() || !Erasure.overlapping(engine, entry.span(), 1).isEmpty()) {
+      return null;
+    }
+    byte[] key = IntentRun.engineKey(entry.span());
+    ErasureIntent erasure =
+        ErasureIntent.decode(key, Objects.requireNonNull(engine.get(Family.INTENT, key)));
+    try (IntentCursor singles = singles(entry.span())) {
+      while (singles.advance()) {
+        if (!erasure.rows().spares(singles.key()) && singles.intent().isOf(entry.owner())) {
+          return null;
+        }
+      }
+    }
+    return erasure;
   }
 
   public RunDirectory runs() {
@@ -102,7 +130,19 @@ public final class IntentReader {
   }
 
   public IntentCursor all(KeySpan span, boolean reverse) {
+    return cursor(span, index.runs().overlapping(span), reverse);
+  }
+
+  /// Like [#all], but leaves out the runs of one transaction.
+  public IntentCursor besideRunsOf(@Nullable TransactionId own, KeySpan span) {
     List<RunDirectory.Entry> runs = index.runs().overlapping(span);
+    return cursor(
+        span,
+        runs.isEmpty() ? runs : runs.stream().filter(it -> !it.owner().equals(own)).toList(),
+        false);
+  }
+
+  private IntentCursor cursor(KeySpan span, List<RunDirectory.Entry> runs, boolean reverse) {
     return new IntentCursor(
         new SingleIntentCursor(engine, index, span, reverse),
         runs.isEmpty() ? null : new RunCursor(this, runs, span, reverse),

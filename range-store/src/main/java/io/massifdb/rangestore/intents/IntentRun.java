@@ -78,9 +78,9 @@ public final class IntentRun {
     }
   }
 
-  /// Whether an entry of the family INTENT is a run and not a single intent.
+  /// Whether an entry of the family INTENT is a run or an erasure, and not a single intent.
   public static boolean is(byte[] encoded) {
-    return encoded[0] == FORMAT;
+    return encoded[0] == FORMAT || ErasureIntent.is(encoded);
   }
 
   /// False if the engine key shows that its entry is a single intent.
@@ -103,49 +103,80 @@ public final class IntentRun {
     TransactionId owner = new TransactionId(source.timestamp());
     int count = source.varint();
     return new RunDirectory.Entry(
-        new KeySpan(firstKey(engineKey), source.key().next()), owner, count);
+        new KeySpan(firstKey(engineKey), source.key().next()),
+        owner,
+        count,
+        ErasureIntent.is(encoded));
   }
 
+  /// Decodes an entry that is no [ErasureIntent].
   public static IntentRun decode(byte[] encoded) {
-    if (!is(encoded)) {
+    if (encoded[0] != FORMAT) {
       throw new AssertionError("run of unknown format " + encoded[0]);
     }
     return new IntentRun(encoded);
   }
 
+  /// Decodes any entry. An [ErasureIntent] becomes the run of its intents within the bounds, or
+  /// null if it has none there.
+  static @Nullable IntentRun decode(
+      EngineReader engine, byte[] engineKey, byte[] encoded, KeySpan bounds) {
+    return ErasureIntent.is(encoded)
+        ? ErasureIntent.decode(engineKey, encoded).expand(engine, bounds)
+        : decode(encoded);
+  }
+
   /// Returns the run with this span, or null if the engine has none there.
   static @Nullable IntentRun read(EngineReader engine, KeySpan span) {
-    byte[] encoded = engine.get(Family.INTENT, engineKey(span));
-    return encoded == null ? null : decode(encoded);
+    return read(engine, span, span);
+  }
+
+  /// Like the other form, but the run may lack the intents outside of the bounds.
+  static @Nullable IntentRun read(EngineReader engine, KeySpan span, KeySpan bounds) {
+    byte[] key = engineKey(span);
+    byte[] encoded = engine.get(Family.INTENT, key);
+    return encoded == null ? null : decode(engine, key, encoded, bounds);
   }
 
   /// Adds a run to the batch, and returns its span.
   ///
   /// @param members at least two intents of one transaction, in key order
   public static KeySpan write(List<Member> members, WriteBatch into) {
+    KeySpan span = new KeySpan(members.getFirst().key(), members.getLast().key().next());
+    into.put(Family.INTENT, engineKey(span), encode(members));
+    return span;
+  }
+
+  static IntentRun of(List<Member> members) {
+    return new IntentRun(encode(members));
+  }
+
+  static ByteSink header(int format, Intent first, int count, Key last, int expectedBytes) {
+    return new ByteSink(expectedBytes)
+        .u8(format)
+        .i64(first.transaction().begin().value())
+        .varint(count)
+        .key(last)
+        .i64(first.timestamp().value())
+        .i32(first.gateway().value())
+        .key(first.anchor());
+  }
+
+  private static byte[] encode(List<Member> members) {
     Intent first = members.getFirst().intent();
     long bytes = 64L + first.anchor().length();
     for (Member member : members) {
       bytes += member.bytes();
     }
     ByteSink sink =
-        new ByteSink(Math.toIntExact(bytes))
-            .u8(FORMAT)
-            .i64(first.transaction().begin().value())
-            .varint(members.size())
-            .key(members.getLast().key())
-            .i64(first.timestamp().value())
-            .i32(first.gateway().value())
-            .key(first.anchor());
+        header(FORMAT, first, members.size(), members.getLast().key(), Math.toIntExact(bytes));
     ByteSink rest = new ByteSink(64);
     for (Member member : members) {
       rest.clear();
       encode(member.intent(), first, rest);
       sink.key(member.key()).bytes(rest);
     }
-    KeySpan span = new KeySpan(members.getFirst().key(), members.getLast().key().next());
-    into.put(Family.INTENT, engineKey(span), sink.toBytes());
-    return span;
+    return sink.toBytes();
   }
 
   private static void encode(Intent intent, Intent first, ByteSink into) {

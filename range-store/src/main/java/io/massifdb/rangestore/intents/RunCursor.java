@@ -44,12 +44,12 @@ final class RunCursor {
   }
 
   private void enter(RunDirectory.Entry next) {
-    IntentRun found = reader.run(next);
+    // A reader without latches may find a later run there, with another span.
+    KeySpan part = Objects.requireNonNull(next.span().intersect(span));
+    IntentRun found = reader.run(next, part);
     if (found == null) {
       return;
     }
-    // A reader without latches may find a later run there, with another span.
-    KeySpan part = Objects.requireNonNull(next.span().intersect(span));
     int from = found.ceiling(part.start());
     int to = found.ceiling(part.end());
     entry = next;

@@ -18,7 +18,17 @@ public final class RunDirectory {
   /// One run. The directory gets a new entry whenever the run is rewritten.
   ///
   /// @param span from the first key to just after the last
-  public record Entry(KeySpan span, TransactionId owner, int size) {}
+  /// @param isErasure whether it is an [ErasureIntent]
+  public record Entry(KeySpan span, TransactionId owner, int size, boolean isErasure) {
+    /// An erasure is resolved as a whole, which takes about as long as one in so many of its
+    /// intents.
+    private static final int ERASED_PER_INTENT = 8;
+
+    /// Returns for how many intents its resolution counts in a page.
+    public int weight() {
+      return isErasure ? Math.ceilDiv(size, ERASED_PER_INTENT) : size;
+    }
+  }
 
   private RunDirectory(List<Entry> entries) {
     this.entries = entries;

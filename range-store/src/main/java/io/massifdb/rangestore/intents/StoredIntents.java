@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// that starts before the span, which never happens for the span of a whole range. Confined to one
 /// thread; close it.
 public final class StoredIntents implements AutoCloseable {
+  private final EngineReader engine;
   private final EngineIterator iterator;
   private final KeySpan span;
 
@@ -21,6 +22,7 @@ public final class StoredIntents implements AutoCloseable {
   private @Nullable Key last;
 
   public StoredIntents(EngineReader engine, KeySpan span) {
+    this.engine = engine;
     this.span = span;
     iterator = IntentIndex.iterator(engine, span);
     iterator.seekToFirst();
@@ -58,7 +60,7 @@ public final class StoredIntents implements AutoCloseable {
       if (!IntentRun.is(encoded)) {
         return new IntentRun.Member(key, Intent.decode(encoded));
       }
-      run = IntentRun.decode(encoded);
+      run = IntentRun.decode(engine, key.bytes(), encoded, span);
       next = 0;
     }
   }

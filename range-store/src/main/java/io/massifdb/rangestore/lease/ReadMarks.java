@@ -50,6 +50,16 @@ final class ReadMarks {
     return !at.isAfter(newest) && markOf(key).excludes(at, writer);
   }
 
+  /// Takes time in proportion to the reads of single keys anywhere.
+  boolean excludes(KeySpan span, Timestamp at, TransactionId writer) {
+    return !at.isAfter(newest)
+        && (excludes(span.start(), at, writer)
+            || steps.subMap(span.start(), span.end()).values().stream()
+                .anyMatch(mark -> mark.excludes(at, writer))
+            || points.entrySet().stream()
+                .anyMatch(it -> it.getValue().excludes(at, writer) && span.contains(it.getKey())));
+  }
+
   Timestamp floor(Key key) {
     return markOf(key).at();
   }

@@ -59,6 +59,18 @@ public final class TimestampCache {
     }
   }
 
+  /// Like [#allows], for all keys of the span.
+  public boolean allowsAll(KeySpan span, Timestamp at, TransactionId writer) {
+    lock.lock();
+    try {
+      return at.isAfter(lowWater)
+          && !younger.excludes(span, at, writer)
+          && !older.excludes(span, at, writer);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Returns M, at which every key counts as read. All that earlier leases wrote is at or below it.
   public Timestamp lowWater() {
     lock.lock();

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.intents.ErasureIntent;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.intents.IntentCursor;
 import io.massifdb.rangestore.intents.IntentLimits;
@@ -39,6 +40,17 @@ public final class BulkResolver {
   /// Resolves the run. The intents that shadow its keys stay, and may be resolved from now on.
   public void resolve(RunDirectory.Entry entry, @Nullable Timestamp committedAt) {
     changed.add(entry.span());
+    ErasureIntent erasure = reader.intentReader().wholeErasure(entry);
+    if (erasure == null) {
+      countEach(entry, committedAt);
+    } else {
+      page.spendOnWhole(entry);
+      writer.countResolved(erasure, committedAt);
+    }
+    writer.deriveResolution(new Resolution(true, entry.owner(), committedAt, entry.span()));
+  }
+
+  private void countEach(RunDirectory.Entry entry, @Nullable Timestamp committedAt) {
     IntentRun run = reader.intentReader().latchedRun(entry);
     Predicate<Key> isShadowed = reader.intentReader().shadowsIn(entry.span());
     reader.probing(
@@ -52,7 +64,6 @@ public final class BulkResolver {
             }
           }
         });
-    writer.deriveResolution(new Resolution(true, entry.owner(), committedAt, entry.span()));
   }
 
   /// Resolves a page of the transaction's single intents. None may shadow a run that stays.

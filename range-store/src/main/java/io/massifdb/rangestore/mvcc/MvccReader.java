@@ -220,7 +220,7 @@ public final class MvccReader {
   /// Returns the first `max` rows of the span that have a version of another transaction in (from,
   /// to].
   public List<Key> changedRows(
-      KeySpan span, Timestamp from, Timestamp to, TransactionId own, int max) {
+      KeySpan span, Timestamp from, Timestamp to, @Nullable TransactionId own, int max) {
     List<Key> rows = new ArrayList<>();
     try (ForwardCursor cursor = new ForwardCursor(source, KeySpans.of(span), from)) {
       while (rows.size() < max) {
@@ -273,6 +273,12 @@ public final class MvccReader {
 
   public IntentCursor intentsIn(KeySpan span, boolean reverse) {
     return intentReader.all(span, reverse);
+  }
+
+  /// Walks the intents of other transactions, and some of the given one's. It does not read that
+  /// transaction's runs.
+  public IntentCursor foreignIntentsIn(KeySpan span, @Nullable TransactionId own) {
+    return intentReader.besideRunsOf(own, span);
   }
 
   /// Whether the span has neither an intent nor a version, dead ones included.

@@ -8,6 +8,8 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.erasures.Erasure;
+import io.massifdb.rangestore.intents.ErasureIntent;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.intents.IntentRun;
 import io.massifdb.rangestore.versions.Version;
@@ -99,6 +101,14 @@ public final class MvccWriter {
     touchesIntentsIn(IntentRun.write(members, batch));
   }
 
+  /// None of the erasure's rows may have an intent, and no run may reach into its span.
+  void putErasure(ErasureIntent erasure) {
+    erasure.writeTo(batch);
+    addStatistics(erasure.statistics());
+    note(erasure.intent().timestamp());
+    touchesIntentsIn(erasure.rows().span());
+  }
+
   void removeRun(KeySpan span) {
     batch.delete(Family.INTENT, IntentRun.engineKey(span));
     touchesIntentsIn(span);
@@ -163,6 +173,15 @@ public final class MvccWriter {
       version(key, committedAt, intent.transaction(), valueOf(intent, beneath));
     }
     statistics.intent(key, null);
+  }
+
+  /// Counts an erasure that a [Resolution] of this command resolves as a whole.
+  void countResolved(ErasureIntent erasure, @Nullable Timestamp committedAt) {
+    Erasure committed = committedAt == null ? null : erasure.committedAt(committedAt);
+    addStatistics(erasure.statisticsOfResolution(committed != null));
+    if (committed != null) {
+      note(committed.committedAt());
+    }
   }
 
   void deriveResolution(Resolution resolution) {

@@ -4,8 +4,10 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.intents.IntentCursor;
 import io.massifdb.rangestore.intents.IntentLimits;
+import io.massifdb.rangestore.intents.RunDirectory;
 import io.massifdb.rangestore.versions.ForwardCursor;
 import org.jspecify.annotations.Nullable;
 
@@ -31,22 +33,30 @@ public final class PageBudget {
     bytes -= intentBytes;
   }
 
+  /// Pays for a run that is not unpacked.
+  void spendOnWhole(RunDirectory.Entry run) {
+    checks -= CHECKS_PER_INTENT * run.weight();
+  }
+
   /// Pays for a refresh of the span's leading part and returns that part; null when spent.
   ///
   /// @param from the timestamp at which the span was read
-  public @Nullable KeySpan spendOnRefresh(MvccReader reader, KeySpan span, Timestamp from) {
+  /// @param own the transaction whose runs cost nothing, since the caller does not read them
+  public @Nullable KeySpan spendOnRefresh(
+      MvccReader reader, KeySpan span, Timestamp from, @Nullable TransactionId own) {
     if (span.isPoint()) {
       return span;
     }
-    return isSpent() ? null : leadingIntents(reader, leadingRows(reader, span, from));
+    return isSpent() ? null : leadingIntents(reader, leadingRows(reader, span, from), own);
   }
 
   /// Like [#spendOnRefresh], for a span whose rows the refresh need not look at.
-  public @Nullable KeySpan spendOnIntents(MvccReader reader, KeySpan span) {
+  public @Nullable KeySpan spendOnIntents(
+      MvccReader reader, KeySpan span, @Nullable TransactionId own) {
     if (span.isPoint()) {
       return span;
     }
-    return isSpent() ? null : leadingIntents(reader, span);
+    return isSpent() ? null : leadingIntents(reader, span, own);
   }
 
   /// Walks the span as the refresh will, so that rows which it need not look at cost nothing: those
@@ -63,9 +73,9 @@ public final class PageBudget {
   }
 
   /// Intents may take as many checks again as the rows did, so that neither starves the other.
-  private KeySpan leadingIntents(MvccReader reader, KeySpan span) {
+  private KeySpan leadingIntents(MvccReader reader, KeySpan span, @Nullable TransactionId own) {
     int left = reader.intents().limits().pageIntents() * CHECKS_PER_INTENT;
-    try (IntentCursor cursor = reader.intentsIn(span)) {
+    try (IntentCursor cursor = reader.foreignIntentsIn(span, own)) {
       while (cursor.advance()) {
         if (left-- <= 0 || (bytes <= 0 && !cursor.key().equals(span.start()))) {
           return new KeySpan(span.start(), cursor.key());

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.caches.VersionCache;
+import io.massifdb.rangestore.erasures.Erasure;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,9 @@ public final class RangeCaches {
       }
       for (KeySpan span : changes.cleared()) {
         cache.replaced(span, Timestamp.ZERO);
+      }
+      for (Erasure erasure : changes.erasures()) {
+        cache.replaced(erasure.span(), erasure.committedAt());
       }
     }
   }

@@ -9,6 +9,8 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.encoding.ByteSink;
 import io.massifdb.rangestore.encoding.ByteSource;
+import io.massifdb.rangestore.erasures.Erasure;
+import io.massifdb.rangestore.intents.ErasureIntent;
 import io.massifdb.rangestore.intents.Intent;
 import io.massifdb.rangestore.intents.IntentCursor;
 import io.massifdb.rangestore.intents.IntentIndex;
@@ -21,8 +23,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves intents from each replica's own copy of them, so that their values pass through Raft
-/// only once. It reads only the family INTENT. The leaseholder adds to the command the versions of
-/// intents whose values were all rolled back, since those repeat what is in DATA.
+/// only once. It reads versions only to list the rows of an erasure that cannot stay whole. The
+/// leaseholder adds to the command the versions of intents whose values were all rolled back, since
+/// those repeat what is in DATA.
 ///
 /// It is encoded as the kind (1 byte), B (8), the commit timestamp (8, or 0 for an abort) and the
 /// span.
@@ -56,16 +59,30 @@ record Resolution(
       throw new AssertionError(this + " finds the run " + entry);
     }
     if (committedAt != null) {
-      IntentRun run = reader.latchedRun(entry);
-      Predicate<Key> isShadowed = reader.shadowsIn(span);
-      for (int i = 0; i < run.size(); i++) {
-        Key key = run.key(i);
-        if (!isShadowed.test(key)) {
-          addVersion(key, run.intent(i), into);
-        }
-      }
+      commit(reader, entry, committedAt, into);
     }
     into.delete(Family.INTENT, IntentRun.engineKey(span));
+  }
+
+  private void commit(
+      IntentReader reader, RunDirectory.Entry entry, Timestamp at, WriteBatch into) {
+    ErasureIntent whole = reader.wholeErasure(entry);
+    if (whole != null) {
+      Erasure committed = whole.committedAt(at);
+      if (committed != null) {
+        committed.writeTo(into);
+      }
+      return;
+    }
+    // After a crash, an erasure may lack the rows of a span that a later command clears.
+    IntentRun run = entry.isErasure() ? reader.run(entry, span) : reader.latchedRun(entry);
+    Predicate<Key> isShadowed = reader.shadowsIn(span);
+    for (int i = 0; run != null && i < run.size(); i++) {
+      Key key = run.key(i);
+      if (!isShadowed.test(key)) {
+        addVersion(key, run.intent(i), into);
+      }
+    }
   }
 
   private void resolveSingles(IntentReader reader, WriteBatch into) {

@@ -11,6 +11,7 @@ import io.massifdb.rangestore.encoding.ByteSink;
 import io.massifdb.rangestore.encoding.ByteSource;
 import io.massifdb.rangestore.intents.IntentIndex;
 import io.massifdb.rangestore.versions.DeadVersions;
+import io.massifdb.rangestore.versions.Version;
 import io.massifdb.rangestore.versions.VersionKey;
 import java.util.List;
 import java.util.Objects;
@@ -55,12 +56,15 @@ public record VersionMove(KeySpan rows, Timestamp horizon, int versionsPerRow)
         Key row = VersionKey.keyOf(newest);
         List<DeadVersions.Entry> dead = DeadVersions.read(data, row, newest, horizon).oldestFirst();
         int moved = rows.contains(row) ? Math.min(dead.size(), versionsPerRow) : 0;
+        if (moved > 0 && moved < dead.size() && dead.get(moved).isErased()) {
+          moved++; // It would vanish with the value beneath it.
+        }
         // Newest first is the order of the engine's keys, in which its memtable inserts much
         // faster.
         for (DeadVersions.Entry entry : dead.subList(0, moved).reversed()) {
           byte[] value =
               entry.value() != null ? entry.value() : engine.get(Family.DATA, entry.key());
-          into.put(Family.HISTORY, entry.key(), Objects.requireNonNull(value));
+          into.put(Family.HISTORY, entry.key(), Version.toStore(Objects.requireNonNull(value)));
           into.delete(Family.DATA, entry.key());
         }
       }

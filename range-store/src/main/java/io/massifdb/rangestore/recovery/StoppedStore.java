@@ -15,6 +15,8 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.concurrency.PreparedLock;
 import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.erasures.ErasingEngine;
+import io.massifdb.rangestore.erasures.Erasure;
 import io.massifdb.rangestore.intents.IntentIndex;
 import io.massifdb.rangestore.log.GroupLog;
 import io.massifdb.rangestore.log.RaftLogStore;
@@ -50,10 +52,10 @@ public final class StoppedStore {
   private final StoreCaches caches;
 
   /// @param snapshots the disk with the snapshots that were being installed
-  public StoppedStore(NodeId node, Engine engine, RaftLogStore log, Disk snapshots, Clock clock)
+  public StoppedStore(NodeId node, Engine stored, RaftLogStore log, Disk snapshots, Clock clock)
       throws IOException {
     this.node = node;
-    this.engine = engine;
+    this.engine = new ErasingEngine(stored);
     this.log = log;
     this.caches = new StoreCaches(clock, RowCacheSettings.DEFAULT, engine);
     StoredGroups.completeInstallations(engine, snapshots);
@@ -188,6 +190,7 @@ public final class StoppedStore {
       index.rebuild(engine, source.span());
       MvccWriter writer = new MvccWriter();
       RunCut.at(boundary, new MvccReader(engine, index), writer);
+      Erasure.cutAt(boundary, engine, writer.batch());
       PreparedLock.cutAt(boundary, source.span(), engine, writer.batch());
       engine.write(writer.batch());
     }

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.rangestore.erasures.Erasure;
 import io.massifdb.rangestore.intents.IntentCursor;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
@@ -28,7 +29,9 @@ import org.jspecify.annotations.Nullable;
 ///   is in the index.
 /// - It replicates a threshold below those intents, and waits until the leaseholder has applied it.
 ///   Reads below it then fail (R3).
-/// - It deletes the garbage in small commands, and a deletion after the versions that it hides.
+/// - It drops the rows of erasures by range deletions ([ErasureCollection]).
+/// - It deletes the other garbage in small commands, and a deletion after the versions that it
+///   hides. An erasure goes last.
 ///
 /// There is one per replica. It runs only on the leaseholder, one round at a time.
 final class GarbageCollection {
@@ -102,7 +105,9 @@ final class GarbageCollection {
 
   private boolean mayHaveDeadVersions() {
     RangeStatistics statistics = replica.state().statistics();
-    return statistics.isEstimate() || statistics.versions() > statistics.liveKeys();
+    return statistics.isEstimate()
+        || statistics.versions() > statistics.liveKeys()
+        || !Erasure.overlapping(replica.services().engine(), replica.state().span(), 1).isEmpty();
   }
 
   private boolean hasRecords() {
@@ -169,7 +174,11 @@ final class GarbageCollection {
       throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     DiskPressure disks = replica.services().disks();
-    long deleted = 0;
+    ErasureCollection erasures = new ErasureCollection(replica, sweep, lease, range, threshold);
+    long deleted = erasures.dropRows();
+    if (deleted < 0) {
+      return -1;
+    }
     for (KeySpan rest = range.span(); rest != null; ) {
       disks.awaitCompactions(range, replica.services().clock(), DiskPressure.DELAY_MAX);
       KeySpan span = rest;
@@ -193,7 +202,7 @@ final class GarbageCollection {
         }
       }
     }
-    return deleted;
+    return erasures.forget(range.span()) ? deleted : -1;
   }
 
   private static MvccWriter removal(List<GarbageScan.Garbage> garbage) {
@@ -228,7 +237,10 @@ final class GarbageCollection {
           Answer.Reason.CONFLICT, "an unresolved intent keeps the dropped span from being cleared");
     }
     try (Sweeper.Sweep sweep = sweeper.begin()) {
-      return sweep != null && clear(sweep, lease, span)
+      RangeDescriptor range = replica.state().descriptor();
+      return sweep != null
+              && clear(sweep, lease, span)
+              && new ErasureCollection(replica, sweep, lease, range, droppedAt).forget(span)
           ? new Answer.Done()
           : new Answer.Refused(Answer.Reason.DEADLINE, "the range could not be cleared");
     }

@@ -10,10 +10,14 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Pace;
 import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.concurrency.FinishedTransactions;
 import io.massifdb.rangestore.intents.Intent;
+import io.massifdb.rangestore.intents.IntentCursor;
+import io.massifdb.rangestore.intents.RunDirectory;
 import io.massifdb.rangestore.lease.LeaseState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,6 +55,37 @@ final class IntentSettler {
       }
       from += (int) done;
     }
+  }
+
+  /// Resolves the runs that finished transactions have in the span, best effort.
+  void resolveFinishedRuns(KeySpan span) {
+    Map<TransactionId, List<Key>> firstKeys = new LinkedHashMap<>();
+    for (RunDirectory.Entry run : replica.intentIndex().runs().overlapping(span)) {
+      firstKeys.computeIfAbsent(run.owner(), _ -> new ArrayList<>()).add(run.span().start());
+    }
+    resolveIfFinished(firstKeys);
+  }
+
+  /// Does the same for the first page of single intents. Without latches it may miss some.
+  void resolveFinishedSingles(KeySpan span) {
+    Map<TransactionId, List<Key>> keys = new LinkedHashMap<>();
+    int left = replica.intentIndex().limits().pageIntents();
+    try (IntentCursor singles = replica.reader().singleIntentsIn(span)) {
+      while (left-- > 0 && singles.advance()) {
+        keys.computeIfAbsent(singles.intent().transaction(), _ -> new ArrayList<>())
+            .add(singles.key());
+      }
+    }
+    resolveIfFinished(keys);
+  }
+
+  private void resolveIfFinished(Map<TransactionId, List<Key>> keysByOwner) {
+    keysByOwner.forEach((owner, keys) -> {
+      FinishedTransactions.Outcome outcome = replica.services().intents().finished().find(owner);
+      if (outcome != null) {
+        resolveKeys(owner, keys, outcome.committedAt());
+      }
+    });
   }
 
   /// Resolves all intents of the transaction in the range, in the background.

@@ -3,19 +3,13 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.TransactionId;
-import io.massifdb.rangestore.concurrency.FinishedTransactions;
 import io.massifdb.rangestore.evaluation.RunLatches;
 import io.massifdb.rangestore.intents.IntentIndex;
-import io.massifdb.rangestore.intents.RunDirectory;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A batch with [Request.WriteRun]s. Its writes are executed as the single requests that they stand
@@ -60,19 +54,7 @@ final class PackedBatch {
     IntentIndex intents = replica.intentIndex();
     for (Request request : packed.requests()) {
       if (request instanceof Request.WriteRun run && RunLatches.mayPack(run, intents)) {
-        Map<TransactionId, List<Key>> firstKeys = new LinkedHashMap<>();
-        for (RunDirectory.Entry other : intents.runs().overlapping(run.span())) {
-          firstKeys
-              .computeIfAbsent(other.owner(), _ -> new ArrayList<>())
-              .add(other.span().start());
-        }
-        firstKeys.forEach((owner, keys) -> {
-          FinishedTransactions.Outcome outcome =
-              replica.services().intents().finished().find(owner);
-          if (outcome != null) {
-            replica.settler().resolveKeys(owner, keys, outcome.committedAt());
-          }
-        });
+        replica.settler().resolveFinishedRuns(run.span());
       }
     }
   }

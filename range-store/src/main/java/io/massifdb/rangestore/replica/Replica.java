@@ -536,6 +536,7 @@ public final class Replica {
       case Request.Upkeep.DelegatedCommit commit ->
           BatchResult.of(new Answer.Partial(commit.anchor()));
       case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
+      case Request.Upkeep.Erase erase -> new EraseExecution(this, batch, erase, deadline).run();
       case Request.Upkeep.ReadChanges read ->
           new ChangeExecution(this, batch, read, deadline).run();
       case Request.Upkeep.KeepHistory keep -> historyGuard.keep(batch, keep, deadline);

@@ -14,6 +14,7 @@ import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.concurrency.PreparedLock;
+import io.massifdb.rangestore.erasures.Erasure;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.loop.RaftLoop;
 import io.massifdb.rangestore.mvcc.MvccWriter;
@@ -147,6 +148,7 @@ final class SplitExecution {
     RangeStatistics whole = replica.state().statistics();
     writer.addStatistics(replica.reader().holdsNothing(right.span()) ? whole : whole.half());
     RunCut.at(at, replica.reader(), writer);
+    Erasure.cutAt(at, replica.services().engine(), writer.batch());
     PreparedLock.cutAt(at, range.span(), replica.services().engine(), writer.batch());
     List<HeldLock> locks = replica.concurrency().heldLocks(right.span());
     new HandedOverLocks(RaftLoop.FIRST_TERM, locks).writeTo(writer, id);

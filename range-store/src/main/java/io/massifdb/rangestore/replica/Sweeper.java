@@ -67,9 +67,16 @@ final class Sweeper {
     /// False when the job must stop.
     boolean apply(LeaseState lease, RangeEpoch epoch, MvccWriter writer)
         throws InterruptedException {
+      return apply(lease, epoch, writer, () -> {});
+    }
+
+    /// @param ended runs once the command is applied or dropped, which may be after the call
+    boolean apply(LeaseState lease, RangeEpoch epoch, MvccWriter writer, Runnable ended)
+        throws InterruptedException {
       CompletableFuture<ProposalOutcome> proposal =
           replica.proposer().propose(lease, epoch, writer, Command.Effects.NONE);
       lastProposal = proposal;
+      var _ = proposal.whenComplete((_, _) -> ended.run());
       return clock.await(proposal, replica.settings().proposalWait())
           && proposal.join() instanceof ProposalOutcome.Applied applied
           && applied.result() == null;

@@ -307,6 +307,8 @@ public final class Applier implements RangeStateMachine {
     }
     if (command.deletesSpans()) {
       writes.forEach(new DeletedSpans());
+    } else {
+      writes.forEachRangeDeletion(history::followRangeDeletion);
     }
     MergeChange merge = command.effects().merge();
     if (merge != null) {

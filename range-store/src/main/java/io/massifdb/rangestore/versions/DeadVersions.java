@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Rows that are still being written stay, and so do rows with very many versions. A scan passes
 /// such a row with one seek, but would have to step over every tombstone that a move leaves until
-/// the engine compacts them.
+/// the engine compacts them. An erased row stays too, so that it is never written again.
 ///
 /// Every replica applies a `VersionMove` by these rules, so they are part of the format.
 ///
@@ -31,6 +31,10 @@ public record DeadVersions(List<Entry> oldestFirst, int visited, long visitedByt
       return new Entry(
           key, value.length <= KEPT_VALUE_BYTES_MAX ? value : null, key.length + value.length);
     }
+
+    public boolean isErased() {
+      return value != null && Version.isErased(value);
+    }
   }
 
   /// Given the row's newest engine key, this tells whether the row is deleted.
@@ -46,6 +50,10 @@ public record DeadVersions(List<Entry> oldestFirst, int visited, long visitedByt
       List<Entry> dead = new ArrayList<>();
       byte[] value = data.value();
       bytes += value.length;
+      if (Version.isErased(value)) {
+        passRow(data, row);
+        return new DeadVersions(List.of(), visited, bytes);
+      }
       if (Version.isDeletion(value)) {
         dead.add(Entry.of(newest, value));
       }
@@ -63,5 +71,15 @@ public record DeadVersions(List<Entry> oldestFirst, int visited, long visitedByt
     }
     data.seek(VersionKey.afterAllVersions(row));
     return new DeadVersions(List.of(), visited, bytes);
+  }
+
+  private static void passRow(EngineIterator data, Key row) {
+    for (int steps = 0; data.isValid() && VersionKey.isVersionOf(row, data.key()); steps++) {
+      if (steps < VersionCursor.STEPS_MAX) {
+        data.next();
+      } else {
+        data.seek(VersionKey.afterAllVersions(row));
+      }
+    }
   }
 }

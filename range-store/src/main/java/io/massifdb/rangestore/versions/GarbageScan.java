@@ -21,6 +21,10 @@ public final class GarbageScan implements AutoCloseable {
   private Key row = Key.MIN;
   private boolean everything;
   private boolean shadowed;
+
+  /// The next version is the value beneath an erasure's deletion, which lasts as long as it does.
+  private boolean isBeneathErasure;
+
   private @Nullable Garbage deletion;
 
   public record Garbage(Family family, byte[] engineKey) {}
@@ -74,11 +78,17 @@ public final class GarbageScan implements AutoCloseable {
   }
 
   private void visit(byte[] encoded, List<Garbage> found) {
-    if (everything || shadowed) {
+    if (isBeneathErasure) {
+      isBeneathErasure = false;
+      deletion = new Garbage(iterator.family(), encoded);
+    } else if (everything || shadowed) {
       found.add(new Garbage(iterator.family(), encoded));
     } else if (!VersionKey.timestampOf(encoded).isAfter(threshold)) {
       shadowed = true;
-      if (Version.isDeletion(iterator.value()) || JournalKeys.contains(row)) {
+      byte[] value = iterator.value();
+      if (Version.isErased(value)) {
+        isBeneathErasure = true;
+      } else if (Version.isDeletion(value) || JournalKeys.contains(row)) {
         deletion = new Garbage(iterator.family(), encoded);
       }
     }

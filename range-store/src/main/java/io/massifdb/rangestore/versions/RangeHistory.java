@@ -55,6 +55,11 @@ public final class RangeHistory {
     return history;
   }
 
+  /// For a reader that needs nothing from the family HISTORY.
+  public static RangeHistory none() {
+    return new RangeHistory(RangeId.SYSTEM, null);
+  }
+
   /// ZERO when nothing was ever moved.
   public Timestamp threshold() {
     return threshold;
@@ -80,6 +85,11 @@ public final class RangeHistory {
         mayHaveUnflushedMove = true;
       }
     });
+  }
+
+  /// Notes a range deletion among rows that are still in use, whose files cannot simply be dropped.
+  public void followRangeDeletion(Family family, byte[] from, byte[] to) {
+    stretches.followRangeDeletion(family, from, to);
   }
 
   /// Adds to the batch the threshold that allows moving the versions at or below `horizon`.

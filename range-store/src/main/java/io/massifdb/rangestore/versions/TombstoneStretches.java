@@ -2,7 +2,6 @@ package io.massifdb.rangestore.versions;
 
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -18,6 +17,9 @@ public final class TombstoneStretches {
 
   /// A command of this size counts with fewer deletions too, since it moves large values or runs.
   private static final int LARGE_COMMAND_BYTES = 64 << 10;
+
+  /// The entries for which a range deletion counts. Garbage collection covers about so many by one.
+  private static final int RANGE_TOMBSTONES = 16_384;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<Family, Stretch> growing = new EnumMap<>(Family.class);
@@ -49,7 +51,7 @@ public final class TombstoneStretches {
     Map<Family, Stretch> added = new EnumMap<>(Family.class);
     writes.forEachEntry((family, key, value) -> {
       if (value == null && family != Family.META) {
-        byte[] deleted = bytesOf(key);
+        byte[] deleted = WriteBatch.bytesOf(key);
         added.merge(family, new Stretch(family, deleted, deleted, 1, 0), Stretch::plus);
       }
     });
@@ -66,10 +68,13 @@ public final class TombstoneStretches {
     }
   }
 
-  private static byte[] bytesOf(ByteBuffer view) {
-    byte[] bytes = new byte[view.remaining()];
-    view.get(view.position(), bytes);
-    return bytes;
+  void followRangeDeletion(Family family, byte[] from, byte[] to) {
+    lock.lock();
+    try {
+      growing.merge(family, new Stretch(family, from, to, RANGE_TOMBSTONES, 0), Stretch::plus);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Returns the size of the commands whose stretches have not been taken.

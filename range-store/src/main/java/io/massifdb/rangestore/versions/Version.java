@@ -18,6 +18,9 @@ public record Version(Timestamp timestamp, TransactionId writer, byte @Nullable 
   private static final int DELETION = 1;
   private static final int WRITER = 2;
 
+  /// Marks a deletion that the engine does not hold, because an erasure stands for it.
+  private static final int ERASED = 4;
+
   public static byte[] encode(Timestamp timestamp, TransactionId writer, byte @Nullable [] value) {
     boolean storesWriter = !writer.begin().equals(timestamp);
     int length = value == null ? 0 : value.length;
@@ -45,7 +48,29 @@ public record Version(Timestamp timestamp, TransactionId writer, byte @Nullable 
     return new Version(timestamp, writerOf(timestamp, bytes, start), valueOf(bytes, start));
   }
 
-  static boolean isDeletion(byte[] encoded) {
+  /// Returns the engine value that a reader sees for a row of an erasure.
+  public static byte[] encodeErased(Timestamp timestamp, TransactionId writer) {
+    byte[] bytes = encode(timestamp, writer, null);
+    bytes[0] |= ERASED;
+    return bytes;
+  }
+
+  /// Whether this is a deletion that lasts only as long as the value beneath it is in DATA.
+  public static boolean isErased(byte[] encoded) {
+    return (encoded[0] & ERASED) != 0;
+  }
+
+  /// Returns the engine value in the form in which it can be stored.
+  public static byte[] toStore(byte[] encoded) {
+    if (!isErased(encoded)) {
+      return encoded;
+    }
+    byte[] stored = encoded.clone();
+    stored[0] &= ~ERASED;
+    return stored;
+  }
+
+  public static boolean isDeletion(byte[] encoded) {
     return (encoded[0] & DELETION) != 0;
   }
 

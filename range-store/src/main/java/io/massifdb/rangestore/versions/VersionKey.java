@@ -7,7 +7,9 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The engine key of a version: the row's key and 8 bytes, big-endian, of the complement of its
@@ -71,6 +73,25 @@ public final class VersionKey {
   /// ones.
   public static byte[] afterVersion(Key key, Timestamp timestamp) {
     return Arrays.copyOf(encode(key, timestamp), key.length() + SUFFIX_BYTES + 1);
+  }
+
+  /// Returns the rows of which the bound may be an engine key, or the successor of one, at a
+  /// timestamp up to `newest`. Any key can look like that, so they need not exist.
+  public static List<Key> rowsCutBy(byte[] bound, Timestamp newest) {
+    List<Key> rows = new ArrayList<>(0);
+    boolean isSuccessor = bound.length > 0 && bound[bound.length - 1] == 0;
+    for (int length = bound.length - (isSuccessor ? 1 : 0); length <= bound.length; length++) {
+      if (length > SUFFIX_BYTES) {
+        long at = ~ByteBuffer.wrap(bound).getLong(length - SUFFIX_BYTES);
+        if (at == 0) {
+          return rows; // The bound lies after all versions of a row.
+        }
+        if (at > 0 && at <= newest.value()) {
+          rows.add(new Key(Arrays.copyOf(bound, length - SUFFIX_BYTES)));
+        }
+      }
+    }
+    return rows;
   }
 
   public static byte[] lowerBound(Key start) {

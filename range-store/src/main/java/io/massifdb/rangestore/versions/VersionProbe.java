@@ -2,7 +2,6 @@ package io.massifdb.rangestore.versions;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
@@ -21,7 +20,7 @@ public final class VersionProbe implements AutoCloseable {
   /// An evaluation may pass over its keys more than once.
   private static final int REWINDS_MAX = 2;
 
-  private static final RangeHistory NO_HISTORY = new RangeHistory(RangeId.SYSTEM, null);
+  private static final RangeHistory NO_HISTORY = RangeHistory.none();
 
   private final EngineReader engine;
   private final RangeHistory history;

@@ -149,7 +149,7 @@ class HistoryCostTest {
     }
     PageBudget page = new PageBudget(new IntentLimits(16, 100, 4, 16, 1_000));
     Runnable refresh =
-        () -> assertThat(page.spendOnRefresh(rig.reader(), TABLE, now())).isEqualTo(TABLE);
+        () -> assertThat(page.spendOnRefresh(rig.reader(), TABLE, now(), null)).isEqualTo(TABLE);
     assertThat(rig.movesOf(refresh)).isLessThan(3);
   }
 

@@ -178,7 +178,7 @@ class TombstoneCostTest {
     Runnable refresh =
         () -> {
           for (KeySpan rest = TABLE; rest != null; ) {
-            KeySpan page = new PageBudget(limits).spendOnRefresh(reader(), rest, INSERTED);
+            KeySpan page = new PageBudget(limits).spendOnRefresh(reader(), rest, INSERTED, null);
             assertThat(page).isNotNull();
             assertThat(reader().hasForeignVersion(page, INSERTED, INSERTED, null)).isFalse();
             rest = rest.from(page.end());

@@ -21,7 +21,6 @@ import io.massifdb.ddl.definition.EarlierBehaviour;
 import io.massifdb.ddl.gc.DroppedData;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.program.ScanProgramEvaluator;
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -170,7 +169,7 @@ final class StoragePart {
             liveTransactions,
             new SnapshotHandover(snapshots, liveTransactions.statusSource(transport, clock)),
             settings.transactions(),
-            () -> version().isActive(FormatFeature.FILTERED_REFRESHES));
+            feature -> version().isActive(feature));
 
     this.spareIds = new SpareIds(self.id(), oracle, sender, clock);
     transactions.useSpareIds(spareIds);

@@ -6,6 +6,8 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.erasures.ErasingEngine;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import io.massifdb.rangestore.replica.RangeSize;
 import io.massifdb.testkit.MemoryEngine;
@@ -72,7 +74,8 @@ final class ReplicaComparison {
 
   /// Statistics that are not an estimate must equal a recount, and keys must be well formed.
   private static @Nullable String flaw(Found found) {
-    String wrong = RangeSize.miscount(found.engine, found.status.descriptor().id());
+    String wrong =
+        RangeSize.miscount(new ErasingEngine(found.engine), found.status.descriptor().id());
     if (wrong == null) {
       wrong = prefixOfAnother(found);
     }
@@ -82,7 +85,8 @@ final class ReplicaComparison {
   /// A lookup can miss the versions of a key that is a prefix of another.
   private static @Nullable String prefixOfAnother(Found found) {
     NavigableSet<Key> keys = new TreeSet<>();
-    try (StatisticsScan scan = new StatisticsScan(found.engine, found.status.descriptor().span())) {
+    try (StatisticsScan scan =
+        new StatisticsScan(new ErasingEngine(found.engine), found.status.descriptor().span())) {
       for (Key key = scan.nextRow(); key != null; key = scan.nextRow()) {
         keys.add(key);
         scan.step();
@@ -111,10 +115,11 @@ final class ReplicaComparison {
     if (!one.status.descriptor().equals(other.status.descriptor())) {
       return where + " differ in their descriptor";
     }
-    for (Family family : new Family[] {Family.DATA, Family.HISTORY, Family.INTENT}) {
-      EngineIterator left = one.engine.iterator(family, span.start().bytes(), span.end().bytes());
+    for (Family family : Family.values()) {
+      KeySpan keys = family == Family.META ? LocalKeys.erasures(span) : span;
+      EngineIterator left = one.engine.iterator(family, keys.start().bytes(), keys.end().bytes());
       EngineIterator right =
-          other.engine.iterator(family, span.start().bytes(), span.end().bytes());
+          other.engine.iterator(family, keys.start().bytes(), keys.end().bytes());
       left.seekToFirst();
       right.seekToFirst();
       while (left.isValid() && right.isValid()) {

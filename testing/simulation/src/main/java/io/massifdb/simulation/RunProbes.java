@@ -5,12 +5,15 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.encoding.LocalKeys;
+import io.massifdb.rangestore.intents.ErasureIntent;
 import io.massifdb.rangestore.intents.IntentRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Counts what one batch does to the runs of intents in an engine that does not hold it yet.
+/// Counts what one batch does to the runs of intents and the erasures in an engine that does not
+/// hold it yet.
 final class RunProbes implements WriteBatch.Visitor {
   /// The probe misses a shadow that follows more single intents than this. Without a bound, each
   /// single intent of a large transaction would pass all its earlier ones.
@@ -32,6 +35,11 @@ final class RunProbes implements WriteBatch.Visitor {
     RunProbes visitor = new RunProbes(before, probes);
     batch.forEach(Family.INTENT, visitor);
     probes.count(Probe.RUN_RESOLVED, visitor.removed.size());
+    batch.forEachEntry((family, key, value) -> {
+      if (family == Family.META && LocalKeys.isErasure(key)) {
+        probes.count(value == null ? Probe.ERASURE_COLLECTED : Probe.ERASURE_COMMITTED, 1);
+      }
+    });
   }
 
   @Override
@@ -41,9 +49,15 @@ final class RunProbes implements WriteBatch.Visitor {
       probes.count(Probe.RUN_SHADOWED, mayHaveRuns && isInRun(new Key(key)) ? 1 : 0);
       return;
     }
+    if (ErasureIntent.is(value)) {
+      probes.count(Probe.ERASURE_WRITTEN, 1);
+      return;
+    }
     IntentRun run = IntentRun.decode(value);
     byte[] earlier = before.get(family, key);
-    if (removed.removeIf(old -> isPart(run, old))) {
+    if (earlier != null && ErasureIntent.is(earlier)) {
+      probes.count(Probe.ERASURE_REWRITTEN, 1);
+    } else if (removed.removeIf(old -> isPart(run, old))) {
       probes.count(Probe.RUN_CUT, 1);
     } else if (earlier == null) {
       probes.count(Probe.RUN_WRITTEN, 1);
@@ -56,13 +70,17 @@ final class RunProbes implements WriteBatch.Visitor {
   @Override
   public void delete(Family family, byte[] key) {
     byte[] earlier = before.get(family, key);
-    if (earlier != null && IntentRun.is(earlier)) {
+    if (earlier != null && isListed(earlier)) {
       removed.add(IntentRun.decode(earlier));
     }
   }
 
   @Override
   public void deleteRange(Family family, byte[] from, byte[] to) {}
+
+  private static boolean isListed(byte[] entry) {
+    return IntentRun.is(entry) && !ErasureIntent.is(entry);
+  }
 
   private static boolean isPart(IntentRun part, IntentRun whole) {
     return whole.find(part.key(0)) != null && part.intent(0).isOf(whole.intent(0).transaction());
@@ -79,7 +97,7 @@ final class RunProbes implements WriteBatch.Visitor {
       entries.seekToLast();
       for (int steps = 0; steps < STEPS_BACK_MAX && entries.isValid(); steps++) {
         if (IntentRun.is(entries.value())) {
-          return IntentRun.decode(entries.value()).find(key) != null;
+          return isListed(entries.value()) && IntentRun.decode(entries.value()).find(key) != null;
         }
         entries.previous();
       }

@@ -12,6 +12,7 @@ import io.massifdb.txnlayer.RequestCost;
 import io.massifdb.txnlayer.TableMirrors;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionChecks;
+import io.massifdb.txnlayer.TransactionErasures;
 import io.massifdb.txnlayer.TransactionReads;
 import io.massifdb.txnlayer.TransactionStatements;
 import io.massifdb.txnlayer.TransactionToken;
@@ -38,6 +39,7 @@ final class BufferedTransaction implements Transaction {
   private final MirrorReads mirrors;
   private final MergedReads reader;
   private final BufferedWrites writer;
+  private final Eraser eraser;
   private final StatementControl control;
   private final ConstraintChecks checks;
   private final Ending ending;
@@ -117,6 +119,7 @@ final class BufferedTransaction implements Transaction {
     writer =
         new BufferedWrites(
             context, steps, timestamps, writes, reads, known, locks, mirrors, points);
+    eraser = new Eraser(context, writes, reads, locks, writer);
     control =
         new StatementControl(
             context,
@@ -172,6 +175,11 @@ final class BufferedTransaction implements Transaction {
   @Override
   public TransactionWrites writes() {
     return writer;
+  }
+
+  @Override
+  public TransactionErasures erasures() {
+    return eraser;
   }
 
   @Override

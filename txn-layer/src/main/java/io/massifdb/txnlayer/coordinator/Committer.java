@@ -458,6 +458,7 @@ final class Committer {
               Answer.Size _,
               Answer.Outdated _,
               Answer.Changes _,
+              Answer.Erased _,
               Answer.MetaConflict _ ->
               throw new AssertionError("a commit was answered " + answer);
         }

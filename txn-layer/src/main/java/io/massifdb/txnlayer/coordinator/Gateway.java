@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.coordinator;
 
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.port.TimestampSource;
 import io.massifdb.kvapi.seam.Clock;
@@ -7,11 +8,11 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.cleanup.Cleanup;
 import io.massifdb.txnlayer.routing.RangeSender;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /// The services and limits that all transactions of a node share.
 ///
-/// @param filtersRefreshes whether all nodes know the filters of refreshes
+/// @param isActive whether all nodes know a feature
 record Gateway(
     NodeId self,
     RangeSender sender,
@@ -21,4 +22,4 @@ record Gateway(
     TransactionRegistry registry,
     Cleanup cleanup,
     TransactionLimits limits,
-    BooleanSupplier filtersRefreshes) {}
+    Predicate<FormatFeature> isActive) {}

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.coordinator;
 
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
@@ -25,9 +26,9 @@ import io.massifdb.txnlayer.oracle.SpareIds;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Implements [TransactionCoordinator] for one node. Thread-safe.
@@ -47,7 +48,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
       TransactionRegistry registry,
       SnapshotHandover handover,
       TransactionLimits limits,
-      BooleanSupplier filtersRefreshes) {
+      Predicate<FormatFeature> isActive) {
     this.handover = handover;
     this.gateway =
         new Gateway(
@@ -59,7 +60,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
             registry,
             new Cleanup(sender, clock, scheduler),
             limits,
-            filtersRefreshes);
+            isActive);
   }
 
   @Override

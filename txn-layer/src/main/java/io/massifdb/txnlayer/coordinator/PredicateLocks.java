@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.ScanFilter;
@@ -93,7 +94,7 @@ final class PredicateLocks {
   private boolean apply() {
     return speculative.areAllowed()
         && context.isolation.validatesReads()
-        && context.gateway.filtersRefreshes().getAsBoolean()
+        && context.gateway.isActive().test(FormatFeature.FILTERED_REFRESHES)
         && !isOutdated
         && reads.size() < READS_MAX
         && (held.isEmpty() || context.progress.isInTurn());

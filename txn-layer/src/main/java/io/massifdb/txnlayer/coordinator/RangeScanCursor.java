@@ -461,6 +461,11 @@ final class RangeScanCursor implements ScanCursor {
   }
 
   @Override
+  public @Nullable KeySpans unread() {
+    return retests.isEmpty() ? rest : null;
+  }
+
+  @Override
   public long visited() {
     return visitedRows;
   }

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.coordinator;
 
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -134,7 +135,7 @@ final class ReadSet {
     if (filter != null
         && isValidated
         && isOfTable(span.start())
-        && context.gateway.filtersRefreshes().getAsBoolean()
+        && context.gateway.isActive().test(FormatFeature.FILTERED_REFRESHES)
         && filtered.add(span, timestamps.read(), filter, guard ? steps.next() : steps.current())) {
       statements.noteRead();
     } else {

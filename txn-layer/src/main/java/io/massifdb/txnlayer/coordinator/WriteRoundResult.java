@@ -76,6 +76,7 @@ sealed interface WriteRoundResult {
             Answer.Size _,
             Answer.Outdated _,
             Answer.Changes _,
+            Answer.Erased _,
             Answer.MetaConflict _ ->
             throw new AssertionError("a write was answered " + answer);
       }

@@ -62,6 +62,9 @@ final class WriteThrough {
   private @Nullable String doom;
   private Timestamp highest = Timestamp.ZERO;
 
+  /// The highest sequence of an erasure of which a copy may still be in flight; 0 for none.
+  private int lostErasure;
+
   /// The row locks of the transaction, which a flush replaces by intents.
   interface Locks {
     /// Drops the locks and guards of keys that are about to get intents. Returns the locks that the
@@ -199,6 +202,24 @@ final class WriteThrough {
     return new Flush(header.withLiveSequences(live), layers, locks, confirmed, outcomes, creates);
   }
 
+  /// Registers an erasure somewhere in the span, and returns its sequence. All other writes must be
+  /// in place.
+  int beginErasure(KeySpan span) {
+    int sequence = buffer.takeSequence();
+    written.add(span, sequence, statements.livePositions());
+    return sequence;
+  }
+
+  void erasurePlaced(Timestamp at) {
+    highest = Timestamp.max(highest, at);
+  }
+
+  /// Notes that a copy of the erasure may yet arrive. It then deletes only rows that the statement
+  /// deletes anyway, but nothing would stop it if the statement were undone (R20).
+  void erasureLost(int sequence) {
+    lostErasure = sequence;
+  }
+
   /// Like [#awaitFlush], unless a scan can run beside the flush.
   ///
   /// @param position the scan sees the writes up to it
@@ -288,6 +309,9 @@ final class WriteThrough {
 
   /// Removes the writes after a position from the flushed intents.
   void trim(int above) {
+    if (doom == null && above < lostErasure) {
+      doom = "the reply to a deletion was lost, so it cannot be undone";
+    }
     failIfDoomed();
     List<Request> requests = new ArrayList<>();
     for (KeySpan span : written.takeAfter(above)) {

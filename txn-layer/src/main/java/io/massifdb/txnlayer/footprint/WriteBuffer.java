@@ -200,6 +200,12 @@ public final class WriteBuffer {
     bytes = 0;
   }
 
+  /// Returns the sequence for a write that bypasses the buffer, and that counts as a flush.
+  public int takeSequence() {
+    flushes++;
+    return ++lastSequence;
+  }
+
   public void truncate(int position) {
     while (!log.isEmpty() && log.getLast().sequence() > position) {
       Write write = log.removeLast();

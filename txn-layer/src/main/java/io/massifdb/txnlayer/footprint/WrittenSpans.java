@@ -37,7 +37,17 @@ public final class WrittenSpans {
   /// @param writes in key order, with sequences in `(above, upTo]`
   /// @param positions the positions to which the transaction may still roll back
   public void add(List<Write> writes, int above, int upTo, NavigableSet<Integer> positions) {
-    ReadSpans flushed = covering(writes.stream().map(Write::key).toList());
+    add(covering(writes.stream().map(Write::key).toList()), above, upTo, positions);
+  }
+
+  /// Adds an erasure, which may write any key of the span.
+  public void add(KeySpan span, int sequence, NavigableSet<Integer> positions) {
+    ReadSpans erased = new ReadSpans(SPANS_MAX);
+    erased.add(span, Timestamp.ZERO);
+    add(erased, sequence - 1, sequence, positions);
+  }
+
+  private void add(ReadSpans flushed, int above, int upTo, NavigableSet<Integer> positions) {
     addAll(flushed, all);
     generations.add(new Generation(above, upTo, flushed));
     for (int i = generations.size() - 2; i >= 0; i--) {

@@ -60,6 +60,7 @@ final class Pieces {
           Request.TransferLease _,
           Request.Upkeep.CloseTimestamps _,
           Request.Upkeep.Ingest _,
+          Request.Upkeep.Erase _,
           Request.Upkeep.AnnounceCommit _,
           Request.Upkeep.DelegatedCommit _,
           Request.Upkeep.ReadChanges _,

@@ -77,6 +77,12 @@ public final class WriteGate {
     }
   }
 
+  /// Whether any number of keys may be deleted there.
+  public boolean hasRoomToDelete(Key key) {
+    Closed now = closed;
+    return now == null || !contains(now.exhausted(), key);
+  }
+
   private @Nullable String refusal(Key key) {
     Closed now = closed;
     // DELETE and TRUNCATE, which make room, write to the journal of a published table.

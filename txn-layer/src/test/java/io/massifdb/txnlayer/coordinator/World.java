@@ -97,7 +97,7 @@ final class World {
                 (_, id) ->
                     registry.isAlive(id) ? CoordinatorStatus.ALIVE : CoordinatorStatus.ENDED),
             limits.withBudgets(Duration.ofSeconds(2), Duration.ofSeconds(2)),
-            () -> true);
+            _ -> true);
     ranges.service = transactions.withDelegatedCommits(ranges::execute);
   }
 

@@ -115,6 +115,19 @@ public final class ScanOperator implements OnDemandOperator {
     Reads.scan(data.usage(), plan, 1, 0);
   }
 
+  /// Returns the spans that a forward scan has yet to read, if it holds no rows of other spans.
+  public @Nullable KeySpans unread() {
+    return batches.isEmpty() && spans.isEmpty() && chunks != null ? chunks.unread() : null;
+  }
+
+  /// Makes an open forward scan go on with these spans, which must ascend, in place of its own.
+  public void continueWith(List<KeySpan> others) {
+    close();
+    if (!others.isEmpty()) {
+      spans.add(new KeySpans(others));
+    }
+  }
+
   private List<KeySpan> spans(SpanEncoder encoder) {
     if (plan.spans().skips()) {
       return SkipSpans.of(plan, encoder, data);

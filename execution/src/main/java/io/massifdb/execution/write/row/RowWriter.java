@@ -184,6 +184,17 @@ public final class RowWriter {
     }
   }
 
+  /// Deletes only the index entries of a row that was erased. No journal or cursor may follow it.
+  public void deleteEntries(@Nullable Object[] row) {
+    inverted.remove(row, null);
+    vectors.change(row, null);
+    for (IndexLayout index : indexes) {
+      if (!index.primary()) {
+        delete(index, row);
+      }
+    }
+  }
+
   /// While a unique index is built, a row may lack its entry and another row may have the key.
   private void delete(IndexLayout index, @Nullable Object[] row) {
     VerifiedRemovals removals = verified.get(index.indexId());

@@ -43,7 +43,7 @@ final class BulkWriter {
 
   /// Runs some kind of write on these ids.
   void change(Ids ids) {
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(15)) {
       case 0, 1 -> fill(ids);
       case 2 -> upsert(ids);
       case 3, 4 -> update(ids, 1, "");
@@ -57,8 +57,13 @@ final class BulkWriter {
             actor.query("SELECT id FROM bulk" + OF_IDS + " FOR UPDATE", ids.first(), ids.last());
         update(ids, 1 + random.nextInt(2), "");
       }
+      case 10, 11, 12 -> erase(ids, random.chance(0.5) ? BulkTable.IDS : 2 + random.nextInt(8));
       default -> {
-        delete(ids);
+        if (random.chance(0.3)) {
+          erase(ids, BulkTable.IDS);
+        } else {
+          delete(ids);
+        }
         List<Long> all = LongStream.rangeClosed(ids.first(), ids.last()).boxed().toList();
         noteInserts(all).run();
       }
@@ -99,6 +104,26 @@ final class BulkWriter {
         actor.numbers("DELETE FROM bulk" + OF_IDS + " RETURNING id, tag", ids.first(), ids.last());
     rows.forEach(row -> note(row.getFirst(), row.getLast(), false));
     noteMissing(ids, _ -> true, rows);
+  }
+
+  /// Deletes without RETURNING, so that the ranges may erase the rows. One id in each `period`
+  /// stays, and none if that is [BulkTable#IDS].
+  private void erase(Ids ids, int period) {
+    // A query tells the rows beforehand, which takes one snapshot or no other writer.
+    boolean isKept = tag > 0;
+    if (isKept && isolation == Isolation.READ_COMMITTED) {
+      var _ = actor.query("LOCK TABLE bulk IN SHARE ROW EXCLUSIVE MODE");
+    }
+    int spared = period == BulkTable.IDS ? -1 : 1;
+    String rows = " FROM bulk" + OF_IDS + " AND id % $3 <> $4";
+    Object[] values = {ids.first(), ids.last(), period, spared};
+    List<List<Long>> found = actor.numbers("SELECT id, tag" + rows, values);
+    String done = actor.query("DELETE" + rows, values).tag();
+    if (isKept && !done.equals("DELETE " + found.size())) {
+      throw new InvariantViolation("%s, but the rows were %s".formatted(done, found));
+    }
+    found.forEach(row -> note(row.getFirst(), row.getLast(), false));
+    noteMissing(ids, id -> id % period != spared, found);
   }
 
   /// Gives rows other primary keys, in the other half of the table.
