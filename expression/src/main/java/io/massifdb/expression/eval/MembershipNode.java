@@ -16,6 +16,7 @@ import io.massifdb.expression.vector.Vector;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// `x IN (...)`, `x = ANY (array)` and `x <> ALL (array)` over values that are the same for all
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class MembershipNode extends CompiledExpression {
   /// With fewer rows, making the hash table costs more than it saves.
   private static final int ROWS_MIN = 4;
+
+  /// The same for rows that come one by one, to a plan that may be used once.
+  private static final int SINGLE_ROWS_MIN = 64;
 
   private record Members(ArrayValue array, KeyTable table, boolean hasNull) {}
 
@@ -34,6 +38,11 @@ final class MembershipNode extends CompiledExpression {
   /// The table of the last batch, which serves the next if that has the same array. The reference
   /// is weak because a cached plan must not keep a parameter.
   private volatile WeakReference<@Nullable Members> last = new WeakReference<>(null);
+
+  /// Keeps [#last] alive if the array is part of the expression anyway.
+  private volatile @Nullable Members ofConstant;
+
+  private final AtomicInteger singleRows = new AtomicInteger();
 
   private MembershipNode(
       CompiledExpression operand,
@@ -91,7 +100,7 @@ final class MembershipNode extends CompiledExpression {
 
   @Override
   Vector evaluate(Rows rows, EvaluationContext context) {
-    if (rows.count() < ROWS_MIN
+    if (!repaysHashing(rows.count())
         || !(array.evaluate(Rows.of(new Batch(1)), context).get(0) instanceof ArrayValue listed)
         || listed.isEmpty()) {
       return rowByRow.evaluate(rows, context);
@@ -114,6 +123,14 @@ final class MembershipNode extends CompiledExpression {
     return result;
   }
 
+  /// A scan that locks or counts its rows tests one at a time, so a constant's rows add up.
+  private boolean repaysHashing(int rows) {
+    if (rows < ROWS_MIN && array instanceof Leaves.ConstantNode) {
+      return ofConstant != null || singleRows.addAndGet(rows) >= SINGLE_ROWS_MIN;
+    }
+    return rows >= ROWS_MIN;
+  }
+
   @SuppressWarnings("ReferenceEquality") // Comparing the elements would cost as much as hashing.
   private Members members(ArrayValue listed, KeyBytes key) {
     Members known = last.get();
@@ -131,6 +148,7 @@ final class MembershipNode extends CompiledExpression {
     }
     Members members = new Members(listed, table, vector.hasNulls());
     last = new WeakReference<>(members);
+    ofConstant = array instanceof Leaves.ConstantNode ? members : null;
     return members;
   }
 }

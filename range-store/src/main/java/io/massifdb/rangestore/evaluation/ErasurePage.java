@@ -16,7 +16,6 @@ import io.massifdb.rangestore.lease.RecentWrites;
 import io.massifdb.rangestore.mvcc.ErasureEditor;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccWriter;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -33,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 /// One page of a [Request.Upkeep.Erase]: the rows that were read at S, and what becomes of each
 /// (R20). Confined to one thread.
 public final class ErasurePage {
-  /// Limits the page's duration for slow programs, as that of a scan is.
-  private static final long PAGE_NANOS = Duration.ofMillis(100).toNanos();
-
   private static final int ROWS_BETWEEN_LOOKS = 64;
 
   private final Request.Upkeep.Erase request;
@@ -79,7 +75,7 @@ public final class ErasurePage {
       selected.set(0, count);
     } else {
       ScanEvaluator.Selection selection = programs.selection(new ScanFilter(program, true));
-      long began = nanos.getAsLong();
+      long until = nanos.getAsLong() + ScanPageLimits.of(program).nanos();
       for (int i = 0; i < count; i++) {
         Work.checkpoint();
         KeyValue row = rows.get(i);
@@ -92,7 +88,7 @@ public final class ErasurePage {
           failed.set(i);
         }
         if (failed.get(i)
-            || ((i + 1) % ROWS_BETWEEN_LOOKS == 0 && nanos.getAsLong() - began >= PAGE_NANOS)) {
+            || ((i + 1) % ROWS_BETWEEN_LOOKS == 0 && nanos.getAsLong() - until >= 0)) {
           count = i + 1;
         }
       }

@@ -10,7 +10,6 @@ import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.rangestore.mvcc.CachedScan;
 import io.massifdb.rangestore.mvcc.MvccScan;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -18,13 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Collects a scan's rows, as raw pairs or through a program, and stops at the scan's limits.
 public abstract sealed class ScanOutput implements MvccScan.Rows {
-  /// Limits the rows that one request visits, so that its sender can cancel promptly.
-  private static final int VISITED_MAX = 50_000;
-
-  /// Limits a page's duration for slow programs. Otherwise the sender would time out and restart it
-  /// forever.
-  private static final long PAGE_NANOS = Duration.ofMillis(50).toNanos();
-
   /// The row limit for a scan with speculative locks, which holds its latches throughout.
   private static final int SPECULATIVE_VISITED_MAX = 1_000;
 
@@ -41,7 +33,11 @@ public abstract sealed class ScanOutput implements MvccScan.Rows {
     byte[] program = scan.program();
     return program == null
         ? new RawPairs(scan)
-        : new Programmed(scan, programs.begin(program, scan.rowLimit(), isRowByRow(scan)), nanos);
+        : new Programmed(
+            scan,
+            programs.begin(program, scan.rowLimit(), isRowByRow(scan)),
+            ScanPageLimits.of(program),
+            nanos);
   }
 
   private static boolean isRowByRow(Request.Scan scan) {
@@ -90,14 +86,20 @@ public abstract sealed class ScanOutput implements MvccScan.Rows {
   private static final class Programmed extends ScanOutput implements CachedScan.Rows {
     private final Request.Scan scan;
     private final ScanEvaluator.Evaluation evaluation;
+    private final ScanPageLimits limits;
     private final LongSupplier nanos;
     private long beganNanos;
     private long visited;
 
-    Programmed(Request.Scan scan, ScanEvaluator.Evaluation evaluation, LongSupplier nanos) {
+    Programmed(
+        Request.Scan scan,
+        ScanEvaluator.Evaluation evaluation,
+        ScanPageLimits limits,
+        LongSupplier nanos) {
       super(scan.lock() != LockStrength.NONE);
       this.scan = scan;
       this.evaluation = evaluation;
+      this.limits = limits;
       this.nanos = nanos;
     }
 
@@ -106,7 +108,7 @@ public abstract sealed class ScanOutput implements MvccScan.Rows {
       Work.checkpoint();
       startClock();
       boolean passed = evaluation.accept(key.bytes(), value);
-      int visitedMax = scan.lock().isSpeculative() ? SPECULATIVE_VISITED_MAX : VISITED_MAX;
+      long visitedMax = scan.lock().isSpeculative() ? SPECULATIVE_VISITED_MAX : limits.visitedMax();
       boolean enough = ++visited >= visitedMax || (visited % ROWS_BETWEEN_LOOKS == 0 && isLate());
       if (!passed) {
         return enough;
@@ -122,7 +124,7 @@ public abstract sealed class ScanOutput implements MvccScan.Rows {
       evaluation.accept(rows, from, to);
       visited += to - from;
       boolean looks = visited % ROWS_BETWEEN_LOOKS < to - from;
-      return visited >= VISITED_MAX || isTooLong() || (looks && isLate());
+      return visited >= limits.visitedMax() || isTooLong() || (looks && isLate());
     }
 
     @Override
@@ -144,7 +146,7 @@ public abstract sealed class ScanOutput implements MvccScan.Rows {
     }
 
     private boolean isLate() {
-      return nanos.getAsLong() - beganNanos >= PAGE_NANOS;
+      return nanos.getAsLong() - beganNanos >= limits.nanos();
     }
 
     private boolean isTooLong() {

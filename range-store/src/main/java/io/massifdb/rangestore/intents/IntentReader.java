@@ -20,6 +20,9 @@ public final class IntentReader {
   /// With more single intents in a run's span, it is cheaper to look up the run's keys.
   private static final int WALKED_SINGLES_MAX = 2_048;
 
+  /// Listing all rows of an erasure costs about as much as so many lookups.
+  private static final int PARTS_LISTED_MAX = 16;
+
   private final EngineReader engine;
   private final IntentIndex index;
   private final boolean isPresentState;
@@ -29,8 +32,10 @@ public final class IntentReader {
 
   private @Nullable IntentRun lastRun;
 
-  /// The part of its span for which [#lastRun] is complete.
-  private KeySpan lastPart = KeySpan.ALL;
+  /// The last run, if it is an erasure that has not been listed as a whole.
+  private @Nullable ErasureIntent unlisted;
+
+  private int partsListed;
 
   /// @param isPresentState the engine is not a snapshot, so the index's cached intents are valid
   public IntentReader(EngineReader engine, IntentIndex index, boolean isPresentState) {
@@ -88,12 +93,27 @@ public final class IntentReader {
   /// none of its keys.
   @SuppressWarnings("ReferenceEquality") // A rewritten run has a new entry that may be equal.
   public @Nullable IntentRun run(RunDirectory.Entry entry, KeySpan part) {
-    if (entry != lastEntry || !lastPart.contains(part)) {
-      // Listing an erasure's rows takes a scan, which only a second lookup in it repays.
-      lastPart = entry.isErasure() && entry != lastEntry ? part : entry.span();
-      lastRun = IntentRun.read(engine, entry.span(), lastPart);
+    if (entry != lastEntry) {
+      byte[] key = IntentRun.engineKey(entry.span());
+      byte[] encoded = engine.get(Family.INTENT, key);
+      boolean isErasure = encoded != null && ErasureIntent.is(encoded);
+      unlisted = encoded != null && isErasure ? ErasureIntent.decode(key, encoded) : null;
+      lastRun = encoded == null || isErasure ? null : IntentRun.decode(encoded);
       lastEntry = entry;
+      partsListed = 0;
     }
+    ErasureIntent erasure = unlisted;
+    if (erasure == null) {
+      return lastRun;
+    }
+    if (part.isPoint() && erasure.rows().spares(part.start())) {
+      return null;
+    }
+    if (++partsListed <= PARTS_LISTED_MAX && !part.contains(entry.span())) {
+      return erasure.expand(engine, part);
+    }
+    unlisted = null;
+    lastRun = erasure.expand(engine, entry.span());
     return lastRun;
   }
 

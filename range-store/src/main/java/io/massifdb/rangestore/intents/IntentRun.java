@@ -126,18 +126,6 @@ public final class IntentRun {
         : decode(encoded);
   }
 
-  /// Returns the run with this span, or null if the engine has none there.
-  static @Nullable IntentRun read(EngineReader engine, KeySpan span) {
-    return read(engine, span, span);
-  }
-
-  /// Like the other form, but the run may lack the intents outside of the bounds.
-  static @Nullable IntentRun read(EngineReader engine, KeySpan span, KeySpan bounds) {
-    byte[] key = engineKey(span);
-    byte[] encoded = engine.get(Family.INTENT, key);
-    return encoded == null ? null : decode(engine, key, encoded, bounds);
-  }
-
   /// Adds a run to the batch, and returns its span.
   ///
   /// @param members at least two intents of one transaction, in key order

@@ -69,7 +69,7 @@ public record DeadVersions(List<Entry> oldestFirst, int visited, long visitedByt
         dead.add(Entry.of(older, value));
       }
     }
-    data.seek(VersionKey.afterAllVersions(row));
+    passRow(data, row);
     return new DeadVersions(List.of(), visited, bytes);
   }
 

@@ -73,7 +73,9 @@ public final class ForwardCursor extends VersionCursor {
       }
       seen = written;
       newest = Timestamp.max(newest, written);
-      byte[] live = Version.valueOf(iterator.value());
+      byte[] stored = iterator.value();
+      byte[] live = Version.valueOf(stored);
+      isRowErased = Version.isErased(stored);
       leaveRow(live == null ? written : null);
       if (live != null) {
         key = row;

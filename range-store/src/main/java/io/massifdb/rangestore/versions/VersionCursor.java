@@ -36,6 +36,9 @@ public abstract sealed class VersionCursor implements AutoCloseable
   /// Null for a single key and for a reader without the cache.
   @Nullable DeadSpanTracker tracker;
 
+  /// Whether the row that is being passed is erased. No move would spare the steps over it.
+  boolean isRowErased;
+
   Key key = Key.MIN;
   byte[] value = {};
 
@@ -101,7 +104,10 @@ public abstract sealed class VersionCursor implements AutoCloseable
   /// @param deletedAt null unless the row's newest version is a deletion that the cursor sees
   /// @param steps how many of its versions the cursor touched
   final void passed(Key row, @Nullable Timestamp deletedAt, int steps) {
-    deadSteps += deletedAt == null ? steps - 1 : steps;
+    if (!isRowErased) {
+      deadSteps += deletedAt == null ? steps - 1 : steps;
+    }
+    isRowErased = false;
     if (tracker == null) {
       return;
     }

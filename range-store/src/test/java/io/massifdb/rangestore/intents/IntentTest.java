@@ -10,6 +10,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.intents.IntentRun.Member;
 import io.massifdb.rangestore.mvcc.MvccReader;
@@ -60,7 +61,7 @@ class IntentTest {
         IntentRun.write(
             List.of(new Member(A, exclusive), new Member(B, plain), new Member(C, changed)), batch);
     engine.write(batch);
-    assertThat(IntentRun.read(engine, span).members())
+    assertThat(IntentRun.decode(engine.get(Family.INTENT, IntentRun.engineKey(span))).members())
         .extracting(it -> it.intent().exclusive() + " " + it.intent().floor())
         .containsExactly("true 0", "false 0", "true 7");
   }

@@ -46,6 +46,10 @@ final class RangeScanCursor implements ScanCursor {
   /// of it.
   private static final int RETESTED_ROWS_MAX = 4_096;
 
+  /// Every page carries and compiles the program, so a large one gets a row more in them for so
+  /// many of its bytes.
+  private static final int PROGRAM_BYTES_PER_ROW = 16;
+
   private final Source source;
   private final TransactionContext context;
   private final Statements statements;
@@ -117,8 +121,16 @@ final class RangeScanCursor implements ScanCursor {
     boolean plain =
         spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT && !spec.guard();
     this.speculation = plain ? source.speculative.begin(view, spec.spans().all()) : null;
-    this.fittingRows = spec.lock() != LockStrength.NONE && mayRetest() ? RETESTED_ROWS_MAX : 0;
+    this.fittingRows =
+        spec.lock() != LockStrength.NONE && mayRetest()
+            ? Math.max(RETESTED_ROWS_MAX, programBytes() / PROGRAM_BYTES_PER_ROW)
+            : 0;
     statements.mark(position);
+  }
+
+  private int programBytes() {
+    byte[] program = spec.program();
+    return program == null ? 0 : program.length;
   }
 
   @Override

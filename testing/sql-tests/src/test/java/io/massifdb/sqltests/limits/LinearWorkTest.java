@@ -97,6 +97,22 @@ class LinearWorkTest {
               BEGIN ASSERT :n = (SELECT count(*) FROM generate_series(1, :n) n WHERE n = ANY (ids)); END $$
             """),
         arguments(
+            "a scan by a long array",
+            20_000,
+            NUMBERS,
+            """
+            DO $$ DECLARE ids int[] := ARRAY(SELECT generate_series(1, :n));
+              BEGIN ASSERT :n = (SELECT count(*) FROM t WHERE n = ANY (ids)); END $$
+            """),
+        arguments(
+            "a locking scan by a long array",
+            1_000,
+            "CREATE TABLE t AS SELECT generate_series(1, :n)::text AS n",
+            """
+            DO $$ DECLARE ids text[] := ARRAY(SELECT (-generate_series(1, :n))::text);
+              BEGIN DELETE FROM t WHERE n = ANY (ids); ASSERT NOT FOUND; END $$
+            """),
+        arguments(
             "the elements of a document",
             500,
             DOCUMENT,
