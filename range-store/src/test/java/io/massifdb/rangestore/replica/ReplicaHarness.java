@@ -28,11 +28,15 @@ import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.port.TimestampSource;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.ForwardingEngine;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ThreadTask;
 import io.massifdb.rangestore.changes.StoreHistory;
+import io.massifdb.rangestore.erasures.ErasingEngine;
 import io.massifdb.rangestore.intents.IntentLimits;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
@@ -94,6 +98,7 @@ final class ReplicaHarness implements ReplicaHost {
   volatile Evictions evictions = Evictions.NONE;
   volatile BooleanSupplier overdueForSplit = () -> false;
   final ClosingTarget closing = new ClosingTarget(_ -> allocate(), Duration.ZERO);
+  final ErasingEngine erasing;
   final StoreServices services;
   final ReplicaSettings settings =
       new ReplicaSettings(
@@ -111,11 +116,12 @@ final class ReplicaHarness implements ReplicaHost {
   }
 
   ReplicaHarness(IntentLimits limits) {
+    erasing = new ErasingEngine(countingEngine());
     services =
         new StoreServices(
             new NodeId(1),
-            countingEngine(),
-            new StoreCaches(clock, RowCacheSettings.DEFAULT.withChecks(), engine),
+            erasing,
+            new StoreCaches(clock, RowCacheSettings.DEFAULT.withChecks(), uncounted()),
             clock,
             new ThreadScheduler(),
             this::send,
@@ -158,6 +164,27 @@ final class ReplicaHarness implements ReplicaHost {
     bootstrap(3, new KeySpan(key("m"), Key.MAX));
   }
 
+  /// The checks of the caches must see erasures, but their work must not count.
+  private Engine uncounted() {
+    return new ForwardingEngine(engine) {
+      @Override
+      public EngineIterator iterator(Family family, byte[] lower, byte[] upper) {
+        return new ErasingEngine(engine).iterator(family, lower, upper);
+      }
+
+      @Override
+      public Snapshot snapshot() {
+        return new ErasingEngine(engine).snapshot();
+      }
+
+      @Override
+      public EngineIterator impatientIterator(
+          Family family, byte[] lower, byte[] upper, long skips) {
+        return iterator(family, lower, upper);
+      }
+    };
+  }
+
   private Engine countingEngine() {
     InvocationHandler counter =
         (_, method, arguments) -> {
@@ -195,7 +222,7 @@ final class ReplicaHarness implements ReplicaHost {
   }
 
   private void open(RangeId id) {
-    SynchronousGroup group = new SynchronousGroup(id, engine);
+    SynchronousGroup group = new SynchronousGroup(id, erasing.asStored());
     Replica replica = new Replica(services, settings, group, this);
     group.connect(replica.stateMachine());
     groups.put(id, group);

@@ -206,6 +206,41 @@ public enum PlantedBug {
       "a resolution by reference leaves its intents in the statistics",
       without("rangestore.mvcc.MvccWriter", "countResolved", "intent", false)),
 
+  // ---- erasures
+  ERASURE_SPARES_NONE(
+      "an erasure also deletes the rows that it has spared",
+      no("rangestore.erasures.ErasedRows", "spares")),
+  ERASURE_TAKES_NEW_ROWS(
+      "an erasure also deletes a row that has arrived in its span",
+      without("rangestore.erasures.ErasedRows", "include", "isBefore", true)),
+  CHANGED_ROW_ERASED(
+      "an erasure does not look for newer versions, locks or intents",
+      no("rangestore.evaluation.ErasurePage", "has")),
+  ERASURE_BENEATH_READ(
+      "an erasure is written below a read of one of its rows",
+      yes("rangestore.lease.TimestampCache", "allowsAll")),
+  ERASURE_NOT_CUT(
+      "a split leaves a committed erasure across its boundary",
+      no("rangestore.erasures.Erasure", "cutAt")),
+  ERASURE_UNSEEN(
+      "readers do not look for committed erasures",
+      no("rangestore.erasures.ErasureBounds", "mayCover")),
+  ERASED_ROWS_CACHED(
+      "the caches are not told of a committed erasure",
+      without("rangestore.mvcc.BatchChanges", "entry", "isErasure", false)),
+  ERASURES_OVERLAP(
+      "an erasure is committed over an older one",
+      without("rangestore.intents.IntentReader", "wholeErasure", "isEmpty", true)),
+  ERASED_VALUE_MOVED_ALONE(
+      "a move takes the value from beneath an erasure, and leaves no deletion",
+      no("rangestore.versions.DeadVersions$Entry", "isErased")),
+  ERASURE_COLLECTED_EARLY(
+      "garbage collection removes an erasure before its rows",
+      yes("rangestore.replica.ErasureCollection", "isExpired")),
+  ERASED_ENTRIES_STAY(
+      "the index entries of erased rows are not deleted",
+      no("execution.write.erasure.ErasedEntries", "finish")),
+
   // ---- large statements
   HELD_ENTRIES_LOST(
       "a large statement ends without writing its index entries",
@@ -729,6 +764,17 @@ public enum PlantedBug {
               WAITERS_OF_RUN_STAY,
               RUN_IN_QUIET_SPAN,
               RUNS_NOT_COUNTED,
+              ERASURE_SPARES_NONE,
+              ERASURE_TAKES_NEW_ROWS,
+              CHANGED_ROW_ERASED,
+              ERASURE_BENEATH_READ,
+              ERASURE_NOT_CUT,
+              ERASURE_UNSEEN,
+              ERASED_ROWS_CACHED,
+              ERASURES_OVERLAP,
+              ERASED_VALUE_MOVED_ALONE,
+              ERASURE_COLLECTED_EARLY,
+              ERASED_ENTRIES_STAY,
               HELD_ENTRIES_LOST,
               SCAN_OVERTAKES_FLUSH,
               RESOLUTION_ENDS_EARLY,
@@ -767,10 +813,12 @@ public enum PlantedBug {
       case UNDECIDED_INTENT_NOT_JUDGED, COMMITTED_INTENT_NOT_JUDGED ->
           Focus.on(Fault.SPLIT, Fault.SLOW_LINK);
       case RUN_NOT_CUT -> Focus.on(Fault.SPLIT, Fault.MERGE);
+      case ERASURE_NOT_CUT -> Focus.on(Fault.SPLIT, Fault.MOVE);
       case RUNS_FORGOTTEN -> Focus.on(Fault.CRASH, Fault.SPLIT, Fault.MERGE);
       case COMBINER_PREFETCHES, COMBINED_SHARES_OVERLAP, COMBINED_EVICTION_LOST ->
           Focus.NONE.with(TinyLimit.ORACLE_CALLS);
-      case READS_OF_COLLECTED_VERSIONS -> Focus.NONE.with(TinyLimit.VERSIONS);
+      case READS_OF_COLLECTED_VERSIONS, ERASURE_COLLECTED_EARLY, ERASED_VALUE_MOVED_ALONE ->
+          Focus.NONE.with(TinyLimit.VERSIONS);
       case EXPIRY_NOT_CHECKED -> Focus.NONE.with(TinyLimit.CATALOG_LEASE).withSlowClients();
       case COPY_OUTLIVES_LEASE ->
           Focus.on(Fault.PAUSE, Fault.ISOLATION).with(TinyLimit.CATALOG_LEASE);
@@ -797,6 +845,7 @@ public enum PlantedBug {
     String leaseStates = "rangestore.loop.LeaseStateTest#";
     String loops = "rangestore.loop.RaftLoopTest#";
     String runs = "rangestore.replica.RunHazardTest#";
+    String erasures = "rangestore.replica.ErasureTest#";
     String blocks = "rangestore.mvcc.RowCacheTest#";
     String evictions = "txnlayer.oracle.EvictionTest#";
     String evicted = "rangestore.replica.EvictedGatewayTest#";
@@ -885,6 +934,15 @@ public enum PlantedBug {
           PUSH_OF_RUN_UNTOLD,
           REFUSAL_IN_RUN_UNTOLD ->
           "rangestore.replica.RunModelTest#runsBehaveLikeSingleIntents";
+      case ERASURE_SPARES_NONE, ERASURE_UNSEEN -> erasures + "oneEntryStandsForTheDeletions";
+      case ERASURE_TAKES_NEW_ROWS -> erasures + "aRowThatArrivesAmongTheErasedStays";
+      case CHANGED_ROW_ERASED -> erasures + "rowsThatOthersHaveTouchedAreLeft";
+      case ERASURE_BENEATH_READ -> erasures + "itGoesAboveALaterRead";
+      case ERASURE_NOT_CUT -> erasures + "aSplitCutsIt";
+      case ERASED_ROWS_CACHED -> erasures + "cachedRowsGo";
+      case ERASURES_OVERLAP -> erasures + "aSecondErasureOverTheFirstKeepsBothMoments";
+      case ERASED_VALUE_MOVED_ALONE -> erasures + "aMoveTakesTheDeletionAlongWithItsValue";
+      case ERASURE_COLLECTED_EARLY -> erasures + "anErasureOutlastsACollectionBelowItsCommit";
       case RESENT_RUN_REPEATED ->
           "rangestore.replica.IntentRunTest#aResentRunFindsItselfOrItsVersions";
       case WAITERS_OF_RUN_STAY ->

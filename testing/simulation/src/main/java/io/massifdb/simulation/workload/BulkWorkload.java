@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /// Large statements on a table with a unique and a plain index ([BulkWriter]), beside writers of
@@ -104,6 +105,7 @@ final class BulkWorkload implements Restorable {
         case 0 -> loadMissing(actor, Ids.draw(random, random.chance(0.7) ? LARGE_ROWS_MAX : 1));
         case 1, 2 -> updateOne(actor);
         case 3, 4 -> change(actor, 2);
+        case 5, 6 -> eraseAndRefill(actor);
         default -> change(actor, LARGE_ROWS_MAX);
       }
     } else {
@@ -132,6 +134,29 @@ final class BulkWorkload implements Restorable {
   }
 
   private void change(Actor actor, int rowsMax) {
+    transact(actor, writer -> change(actor, writer, rowsMax));
+  }
+
+  /// An erasure stays whole only if its transaction leaves the rows alone. Later ones need rows.
+  private void eraseAndRefill(Actor actor) {
+    SeededRandom random = actor.random();
+    int margin = BulkTable.IDS / 4;
+    Ids ids = new Ids(random.nextInt(margin), BulkTable.IDS - 1L - random.nextInt(margin));
+    loadMissing(actor, ids);
+    transact(
+        actor,
+        writer -> {
+          writer.erase(ids);
+          writer.end();
+          return true;
+        });
+    if (random.chance(0.6)) {
+      loadMissing(actor, ids);
+    }
+  }
+
+  /// @param body returns false to roll back
+  private void transact(Actor actor, Predicate<BulkWriter> body) {
     Isolation isolation =
         readCommitted
             ? Isolation.READ_COMMITTED
@@ -140,8 +165,7 @@ final class BulkWorkload implements Restorable {
         actor,
         (tag, writes) ->
             actor.transact(
-                isolation.begin(),
-                () -> change(actor, new BulkWriter(actor, isolation, tag, writes), rowsMax)));
+                isolation.begin(), () -> body.test(new BulkWriter(actor, isolation, tag, writes))));
   }
 
   /// Later statements often return to the same rows. False to roll back.

@@ -57,7 +57,7 @@ final class BulkWriter {
             actor.query("SELECT id FROM bulk" + OF_IDS + " FOR UPDATE", ids.first(), ids.last());
         update(ids, 1 + random.nextInt(2), "");
       }
-      case 10, 11, 12 -> erase(ids, random.chance(0.5) ? BulkTable.IDS : 2 + random.nextInt(8));
+      case 10, 11, 12 -> erase(ids);
       default -> {
         if (random.chance(0.3)) {
           erase(ids, BulkTable.IDS);
@@ -106,8 +106,12 @@ final class BulkWriter {
     noteMissing(ids, _ -> true, rows);
   }
 
-  /// Deletes without RETURNING, so that the ranges may erase the rows. One id in each `period`
-  /// stays, and none if that is [BulkTable#IDS].
+  /// Deletes all or most of the rows without RETURNING, so that the ranges may erase them.
+  void erase(Ids ids) {
+    erase(ids, random.chance(0.4) ? BulkTable.IDS : 2 + random.nextInt(12));
+  }
+
+  /// One id in each `period` stays, and none if that is [BulkTable#IDS].
   private void erase(Ids ids, int period) {
     // A query tells the rows beforehand, which takes one snapshot or no other writer.
     boolean isKept = tag > 0;

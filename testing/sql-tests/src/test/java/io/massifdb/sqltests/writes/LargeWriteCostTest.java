@@ -49,8 +49,21 @@ class LargeWriteCostTest {
       assertThat(rows(connection, "SELECT count(*), sum(n) FROM t"))
           .containsExactly((ROWS + 1) + "|" + (2 * ROWS + 1));
       run(connection, "SET default_transaction_isolation = 'read committed'");
-      assertThat(bytesPerRow(connection, "DELETE FROM t WHERE id > 0")).isLessThan(35);
+      assertThat(bytesPerRow(connection, "DELETE FROM t WHERE id > 0 RETURNING 1")).isLessThan(35);
       assertThat(rows(connection, "SELECT count(*) FROM t")).containsExactly("1");
+    }
+  }
+
+  /// Only the first ninth of the rows is deleted by their keys.
+  @Test
+  void erasedRowsAndEntriesDoNotPassThroughRaft() throws Exception {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(
+          connection,
+          "CREATE TABLE e AS SELECT md5(g::text) AS s FROM generate_series(1, " + ROWS + ") g",
+          "CREATE INDEX ON e (s)");
+      assertThat(bytesPerRow(connection, "DELETE FROM e")).isLessThan(30);
+      assertThat(rows(connection, "SELECT count(*) FROM e WHERE s > ''")).containsExactly("0");
     }
   }
 
