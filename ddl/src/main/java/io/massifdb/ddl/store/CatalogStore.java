@@ -309,6 +309,16 @@ public final class CatalogStore implements AutoCloseable {
     announce(commit, tables, cancelled);
   }
 
+  /// Like [#publish], for a session's own commit. If that concerns only the session's temporary
+  /// schema, no other node is called: they learn of it when they renew their leases, or run DDL.
+  public void publishFromSession(
+      CatalogCommit commit, String temporarySchema, Set<Long> tables, Runnable cancelled) {
+    cache.install(commit);
+    if (!commit.staysIn(temporarySchema)) {
+      announce(commit, tables, cancelled);
+    }
+  }
+
   /// Publishes the newest version again, because the node that committed it may have died before
   /// [#publish].
   public void settle(Set<Long> tables, Runnable cancelled) {

@@ -38,6 +38,7 @@ import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.rangestore.versions.SpanCuts;
 import io.massifdb.sqlengine.session.BackgroundSession;
 import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.TemporaryUpkeep;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.state.localreads.NodeMirrors;
@@ -79,6 +80,7 @@ final class SqlPart {
   private final IndexJobs indexJobs;
   private final Schedules schedules;
   private final ScheduleRounds scheduleRounds;
+  private final TemporaryUpkeep temporaryUpkeep;
   private final SlotUpkeep slotUpkeep;
   private final RestoreRunner restores;
 
@@ -225,6 +227,9 @@ final class SqlPart {
             services.usage(),
             clock);
     this.preparedUpkeep = new PreparedUpkeep(services.prepared(), clock, storage.localRanges);
+    this.temporaryUpkeep =
+        new TemporaryUpkeep(
+            services, storage.localRanges, it -> openSession(it, new Authentication.Internal()));
     this.slotUpkeep =
         new SlotUpkeep(streams.slots(), catalog::latest, catalog::loadNewest, storage.localRanges);
     this.indexJobs =
@@ -341,6 +346,7 @@ final class SqlPart {
     schedules.serve();
     scheduleRounds.start(seams.scheduler());
     preparedUpkeep.start(seams.scheduler());
+    temporaryUpkeep.start(seams.scheduler());
   }
 
   void startSlotUpkeep() {
@@ -355,6 +361,7 @@ final class SqlPart {
     slotUpkeep.close();
     scheduleRounds.close();
     preparedUpkeep.close();
+    temporaryUpkeep.close();
     services.jobs().close();
     services.notifications().close();
     services.flows().close();

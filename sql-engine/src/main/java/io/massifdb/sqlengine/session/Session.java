@@ -398,6 +398,11 @@ public final class Session implements SessionPort {
     interruption.terminate();
   }
 
+  /// Makes the session drop that schema when it ends.
+  void adoptTemporarySchema(String name) {
+    context.searchPath().adoptTemporarySchema(name);
+  }
+
   @Override
   public void close() {
     context.usage().closed();
@@ -416,8 +421,11 @@ public final class Session implements SessionPort {
       temporary.drop();
     } catch (RuntimeException e) {
       LOG.warn(
-          "temporary tables are left over in schema {}", context.searchPath().temporarySchema(), e);
+          "temporary schema {} not dropped; the cluster tries again in a minute",
+          context.searchPath().temporarySchema(),
+          e);
     }
+    context.searchPath().releaseTemporarySchema();
     transaction.schema().presence().close();
   }
 }

@@ -113,7 +113,13 @@ final class SessionOpening {
     }
     start.role(user);
     this.notices = start.notices();
-    SearchPath searchPath = new SearchPath(transaction.schema(), databaseId, settings, user);
+    SearchPath searchPath =
+        new SearchPath(
+            transaction.schema(),
+            databaseId,
+            settings,
+            user,
+            services.backends().local().temporarySchemas());
     Interruption interruption = new Interruption(services.clock(), transaction.kv()::cancel);
     SessionUsage usage =
         new SessionUsage(

@@ -5,6 +5,7 @@ import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,6 +21,7 @@ public final class LocalBackends {
   private final int prefix;
   private final AtomicInteger last = new AtomicInteger();
   private final Map<Integer, Entry> entries = new ConcurrentHashMap<>();
+  private final Set<Long> temporarySchemas = ConcurrentHashMap.newKeySet();
   private final ForcedConflicts forcedConflicts = new ForcedConflicts();
 
   private record Entry(Backend backend, CompletableFuture<Void> ended) {}
@@ -34,6 +36,12 @@ public final class LocalBackends {
 
   public ForcedConflicts forcedConflicts() {
     return forcedConflicts;
+  }
+
+  /// The numbers of the sessions' temporary schemas. A session adds its own before it creates the
+  /// schema, and removes it when it ends.
+  public Set<Long> temporarySchemas() {
+    return temporarySchemas;
   }
 
   /// An id that no open session has.

@@ -181,8 +181,11 @@ public final class DdlCommit {
         }
       }
     } finally {
-      catalogStore.publish(
-          commit, ChangedTables.of(commit.before(), commit.after()), session.interruption()::check);
+      catalogStore.publishFromSession(
+          commit,
+          session.searchPath().temporarySchema(),
+          ChangedTables.of(commit.before(), commit.after()),
+          session.interruption()::check);
     }
   }
 

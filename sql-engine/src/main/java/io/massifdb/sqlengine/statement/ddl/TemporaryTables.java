@@ -136,7 +136,9 @@ public final class TemporaryTables {
             locks.owner(),
             0)
         .inOwnTransaction(this::without)
-        .ifPresent(commit -> catalogStore.publish(commit, Set.of(), () -> {}));
+        .ifPresent(commit ->
+            catalogStore.publishFromSession(
+                commit, session.searchPath().temporarySchema(), Set.of(), () -> {}));
   }
 
   private Optional<SchemaDescriptor> schema(CatalogSnapshot catalog) {

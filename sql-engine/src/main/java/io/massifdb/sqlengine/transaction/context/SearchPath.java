@@ -14,6 +14,7 @@ import io.massifdb.sqlengine.transaction.user.SessionUser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,6 +30,8 @@ public final class SearchPath {
   private final SessionSettings settings;
   private final SessionUser user;
   private @Nullable Found found;
+  private final Set<Long> temporaryOfNode;
+  private long temporaryNumber;
   private String temporarySchema = "";
 
   private record Found(
@@ -39,8 +42,14 @@ public final class SearchPath {
     }
   }
 
+  /// @param temporaryOfNode the numbers of the temporary schemas that the node's sessions use
   public SearchPath(
-      CatalogView catalogView, long databaseId, SessionSettings settings, SessionUser user) {
+      CatalogView catalogView,
+      long databaseId,
+      SessionSettings settings,
+      SessionUser user,
+      Set<Long> temporaryOfNode) {
+    this.temporaryOfNode = temporaryOfNode;
     this.catalogView = catalogView;
     this.databaseId = databaseId;
     this.settings = settings;
@@ -135,9 +144,22 @@ public final class SearchPath {
 
   public String makeTemporarySchema(LongSupplier newId) {
     if (temporarySchema.isEmpty()) {
-      temporarySchema = CatalogNames.temporarySchema(newId.getAsLong());
+      temporaryNumber = newId.getAsLong();
+      temporaryOfNode.add(temporaryNumber);
+      temporarySchema = CatalogNames.temporarySchema(temporaryNumber);
     }
     return temporarySchema;
+  }
+
+  /// Makes a schema whose session is gone this one's, which must have none, so that it ends with
+  /// it.
+  public void adoptTemporarySchema(String name) {
+    temporarySchema = name;
+  }
+
+  /// Called when the session ends. If its temporary schema is still there, it is abandoned.
+  public void releaseTemporarySchema() {
+    temporaryOfNode.remove(temporaryNumber);
   }
 
   /// Moves the transaction to the newest catalog if only that has a relation of this name.
