@@ -1,6 +1,6 @@
 # Joins the lines of 'massif workload bulk' into Markdown: those of a peer, which may have fewer or none, and then ours.
 # The variable 'peer' has the peer's title. The exit code is 1 if the two systems' scans gave different answers.
-BEGIN { ROWS = 2; TIME = 3; SCAN = 4; DURING = 5; AFTER = 8; CPU = 11; PEAK = 13; ANSWER = 14; LABEL = 15 }
+BEGIN { ROWS = 2; TIME = 3; SCAN = 4; DURING = 5; AFTER = 8; CPU = 11; PEAK = 14; ANSWER = 15; LABEL = 16 }
 
 FNR > 1 {
   side = FILENAME == ARGV[1] ? "peer" : "ours"
@@ -36,8 +36,9 @@ function latencies(side, step, first) {
 }
 
 function surroundings(label, side, step, title) {
-  printf "| %s | %s | %s | %s | %s | %s | %s |\n", label, title, latencies(side, step, DURING), latencies(side, step, AFTER),
-    field[side, step, CPU], field[side, step, CPU + 1], title == "PostgreSQL" ? "–" : grouped(field[side, step, PEAK])
+  printf "| %s | %s | %s | %s | %s | %s | %s | %s |\n", label, title, latencies(side, step, DURING), latencies(side, step, AFTER),
+    field[side, step, CPU], field[side, step, CPU + 1], field[side, step, CPU + 2] == "-" ? "–" : field[side, step, CPU + 2],
+    title == "PostgreSQL" ? "–" : grouped(field[side, step, PEAK])
 }
 
 END {
@@ -55,8 +56,8 @@ END {
     printf "\nThe undo takes %s times as long as the INSERT of the same rows from the copy.\n",
       share(field["ours", "undo", TIME], field["ours", "refill", TIME])
   }
-  print "\n| statement | system | small writes during it, p50 / p99 / max ms | after it | CPU s during it | after it | peak MiB of a node |"
-  print "|---|---|--:|--:|--:|--:|--:|"
+  print "\n| statement | system | small writes during it, p50 / p99 / max ms | after it | CPU s during it | after it | garbage collection or VACUUM | peak MiB of a node |"
+  print "|---|---|--:|--:|--:|--:|--:|--:|"
   for (i = 1; i <= count; i++) {
     step = steps[i]
     if (has("peer", step)) surroundings(field["ours", step, LABEL], "peer", step, peer)

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 public final class BulkCommand implements Callable<Integer> {
   private static final String HEADER =
       "step\trows\ts\tscan s\tduring p50 ms\tp99 ms\tmax ms\tafter p50 ms\tp99 ms\tmax ms"
-          + "\tduring CPU s\tafter CPU s\tpeak MiB\tcount and sum\tstatement";
+          + "\tduring CPU s\tafter CPU s\tcollection CPU s\tpeak MiB\tcount and sum\tstatement";
   private static final String UNKNOWN = "-";
   private static final int ROWS_MIN = 100;
   private static final int ROWS_MAX = 1_000_000_000;
@@ -101,7 +101,8 @@ public final class BulkCommand implements Callable<Integer> {
     Path copyFile = Files.createTempFile("massif-bulk", ".tsv");
     try (Connection large = endpoint.connect();
         Connection second = endpoint.connect()) {
-      Step.Name possible = readsThePast(large) ? Step.Name.UNDO : Step.Name.COPY;
+      boolean isMassif = isMassif(large);
+      Step.Name possible = isMassif ? Step.Name.UNDO : Step.Name.COPY;
       Step.Name last = until == null ? possible : until;
       if (last.compareTo(possible) > 0) {
         System.err.println("massif workload: the steps after copy need MassifDB");
@@ -111,7 +112,7 @@ public final class BulkCommand implements Callable<Integer> {
         Files.writeString(out, "");
       }
       report(HEADER);
-      LargeTable table = new LargeTable(large, copyFile);
+      LargeTable table = new LargeTable(large, copyFile, isMassif);
       table.drop();
       try (SmallWrites small = SmallWrites.start(second)) {
         measureIdleCores();
@@ -130,7 +131,7 @@ public final class BulkCommand implements Callable<Integer> {
     }
   }
 
-  private static boolean readsThePast(Connection connection) throws SQLException {
+  private static boolean isMassif(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet version = statement.executeQuery("SELECT version()")) {
       return version.next() && version.getString(1).contains("MassifDB");
@@ -171,6 +172,7 @@ public final class BulkCommand implements Callable<Integer> {
     long rested = System.nanoTime();
     double usedWhenRested = meter.processorSeconds();
     double idleSeconds = idleCores * (rested - written) / 1e9;
+    double collection = step.name() == Step.Name.DELETE ? collect(table, meter) : Double.NaN;
     // This check comes last, so that it does not help with the clean-up that is being measured.
     if (step.name() != Step.Name.LOAD) {
       table.checkIndex(step, rows + rows / 2);
@@ -186,9 +188,24 @@ public final class BulkCommand implements Callable<Integer> {
             latencies(small.between(written, rested)),
             number("%.1f", usedWhenWritten - usedAtStart),
             number("%.1f", Math.max(0, usedWhenRested - usedWhenWritten - idleSeconds)),
+            number("%.1f", collection),
             number("%.0f", meter.peakMebibytes()),
             answer,
             step.label()));
+  }
+
+  /// Returns the processor seconds that it takes to remove the dead versions and free their space.
+  private double collect(LargeTable table, Meter meter)
+      throws IOException, SQLException, InterruptedException {
+    if (processes.isEmpty() || rest == 0) {
+      return Double.NaN;
+    }
+    double usedAtStart = meter.processorSeconds();
+    long start = System.nanoTime();
+    table.collectGarbage();
+    rest(rest, meter);
+    double idleSeconds = idleCores * (System.nanoTime() - start) / 1e9;
+    return Math.max(0, meter.processorSeconds() - usedAtStart - idleSeconds);
   }
 
   private void rest(int seconds, Meter meter) throws IOException, InterruptedException {

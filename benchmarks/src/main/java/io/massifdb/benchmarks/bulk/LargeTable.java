@@ -21,12 +21,17 @@ final class LargeTable {
   /// Keeps a moment apart from the commits around it, whose timestamps count milliseconds.
   private static final Duration MARGIN = Duration.ofMillis(20);
 
+  private static final Duration COLLECTION_POLL = Duration.ofSeconds(5);
+  private static final Duration COLLECTION_MAX = Duration.ofHours(1);
+
   private final Connection connection;
+  private final boolean isMassif;
   private final Path copyFile;
   private String beforeMistake = "";
 
   /// @param copyFile a scratch file for the input of COPY
-  LargeTable(Connection connection, Path copyFile) {
+  LargeTable(Connection connection, Path copyFile, boolean isMassif) {
+    this.isMassif = isMassif;
     this.connection = connection;
     this.copyFile = copyFile;
   }
@@ -73,6 +78,28 @@ final class LargeTable {
               .copyIn("COPY " + Step.TABLE + " FROM STDIN", rows, BYTES_PER_MESSAGE);
       connection.setAutoCommit(true);
       return written;
+    }
+  }
+
+  /// Removes the dead versions now, which a server would do later by itself.
+  void collectGarbage() throws SQLException, InterruptedException {
+    if (!isMassif) {
+      var _ = update("VACUUM " + Step.TABLE);
+      return;
+    }
+    String dead = "SELECT n_dead_tup FROM pg_stat_user_tables WHERE relname = '" + Step.TABLE + "'";
+    var _ = update("SET CLUSTER SETTING gc.ttl = '1s'");
+    try {
+      for (long left = COLLECTION_MAX.dividedBy(COLLECTION_POLL);
+          !answer(dead).equals("0");
+          left--) {
+        if (left == 0) {
+          throw new IllegalStateException("the dead versions were not collected within an hour");
+        }
+        Thread.sleep(COLLECTION_POLL);
+      }
+    } finally {
+      var _ = update("RESET CLUSTER SETTING gc.ttl");
     }
   }
 
