@@ -215,7 +215,7 @@ public final class ConcurrencyControl {
           found.add(key);
         }
       }
-      return found;
+      return Set.copyOf(found);
     } finally {
       mutex.unlock();
     }
