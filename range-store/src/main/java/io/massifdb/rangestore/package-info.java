@@ -18,8 +18,8 @@
 /// ## In the background
 ///
 /// [SplitQueue] and [MergeQueue] keep ranges near their size, and [HistoryUpkeep] looks after old
-/// versions. `deadspans` lets scans skip deleted rows, and `caches` says when a cache is valid.
-/// Where replicas live is decided in `cluster`.
+/// versions. `deadspans` lets scans skip deleted rows, `erasures` stores many deletions as one, and
+/// `caches` says when a cache is valid. Where replicas live is decided in `cluster`.
 ///
 /// Keys, commands and the log are stored data: docs/internals/formats specifies them.
 @NullMarked
