@@ -48,6 +48,11 @@ final class VersionEntry {
     return ByteBuffer.wrap(entry).getLong(TIMESTAMP) > at.value();
   }
 
+  static boolean isDeletion(byte[] entry) {
+    Version version = version(entry);
+    return version != null && version.value() == null;
+  }
+
   static @Nullable Version version(byte[] entry) {
     ByteBuffer view = ByteBuffer.wrap(entry);
     int from = KEY + view.getInt(KEY_LENGTH);

@@ -91,7 +91,10 @@ final class VersionTable {
       segment.writtenAt[stripe(hash)] = Math.max(segment.writtenAt[stripe(hash)], tick);
       int slot = segment.slotOf(generation, key, (int) hash);
       byte[] entry = slot < 0 ? null : segment.entries[slot];
-      if (entry != null && !VersionEntry.isNewerThan(entry, at)) {
+      // The deletion that an erasure stands for goes with the older value beneath it.
+      if (entry != null
+          && (!VersionEntry.isNewerThan(entry, at)
+              || (stored == null && VersionEntry.isDeletion(entry)))) {
         boolean keeps = stored != null && key.length() + stored.remaining() <= ENTRY_BYTES_MAX;
         segment.set(
             slot, keeps && stored != null ? VersionEntry.of(generation, key, at, stored) : null);

@@ -323,6 +323,16 @@ class ErasureTest {
   }
 
   @Test
+  void aCachedDeletionGoesWithTheValueBeneathIt() throws InterruptedException {
+    eraseAndCommit();
+    assertThat(replica().reader().newest(key("a5"))).isNotNull();
+
+    collect();
+
+    assertThat(replica().reader().newest(key("a5"))).isNull();
+  }
+
+  @Test
   void clearingTheSpanRemovesIt() {
     eraseAndCommit();
 

@@ -17,6 +17,7 @@ import io.massifdb.txnlayer.SnapshotTooOldException;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
@@ -166,6 +167,10 @@ final class Timeline {
       Work.checkpoint();
       ChangePage page = page(union, resume);
       for (Change change : page.changes()) {
+        // A write that a savepoint has undone leaves a version that repeats the one before it.
+        if (Arrays.equals(change.value(), change.before())) {
+          continue;
+        }
         count(change, commits.computeIfAbsent(change.at(), Commit::new));
         if (commits.size() > limit) {
           commits.pollFirstEntry();
@@ -211,7 +216,7 @@ final class Timeline {
 
   private static void count(Change change, Commit commit) {
     if (change.before() == null) {
-      commit.inserted += change.value() == null ? 0 : 1;
+      commit.inserted++;
     } else if (change.value() == null) {
       commit.deleted++;
     } else {

@@ -113,6 +113,8 @@ class ErasedRowsTest {
     create(TABLE + "CREATE UNIQUE INDEX ON t (s)");
     run(connection, "BEGIN", "SAVEPOINT a", "DELETE FROM t", "ROLLBACK TO a", "COMMIT");
     assertLeft("true");
+    assertThat(rows(connection, "SELECT * FROM massif_table_changes('t') WHERE updated > 0"))
+        .isEmpty();
 
     run(connection, "BEGIN", "DELETE FROM t");
     assertThat(rows(connection, "SELECT count(*) FROM t WHERE s > ''")).containsExactly("0");
