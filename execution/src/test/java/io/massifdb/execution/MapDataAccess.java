@@ -25,6 +25,7 @@ import io.massifdb.txnlayer.HeldWrites;
 import io.massifdb.txnlayer.ReadSpec;
 import io.massifdb.txnlayer.RowChecks;
 import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.TransactionErasures;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -104,6 +105,11 @@ public final class MapDataAccess
   @Override
   public DataWrites checking(boolean late) {
     return this;
+  }
+
+  @Override
+  public TransactionErasures erasures() {
+    return TransactionErasures.NONE;
   }
 
   @Override

@@ -63,6 +63,9 @@ public interface DataWrites {
   /// held back, and only then are they certainly hidden from a scan that is under way.
   @Nullable Buffer buffer();
 
+  /// Deletes rows at their ranges, past the buffer.
+  TransactionErasures erasures();
+
   /// What a large statement can arrange with its transaction's buffer.
   interface Buffer {
     /// See [TransactionWrites#bufferBytesMax].
@@ -77,10 +80,6 @@ public interface DataWrites {
     ///
     /// @param readsThem whether the statement has yet to read some of their keys
     boolean mayCheckLate(List<KeySpan> indexes, boolean readsThem);
-
-    default TransactionErasures erasures() {
-      return TransactionErasures.NONE;
-    }
 
     /// See [TransactionWrites#flush].
     void flush();

@@ -4,6 +4,7 @@ import io.massifdb.execution.access.DataWrites;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.planner.plan.Parents;
+import io.massifdb.txnlayer.TransactionErasures;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,11 @@ abstract class LoadSink implements DataWrites {
   @Override
   public final DataWrites checking(boolean late) {
     return this;
+  }
+
+  @Override
+  public final TransactionErasures erasures() {
+    return TransactionErasures.NONE;
   }
 
   @Override

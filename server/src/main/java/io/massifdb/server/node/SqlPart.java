@@ -229,7 +229,12 @@ final class SqlPart {
     this.preparedUpkeep = new PreparedUpkeep(services.prepared(), clock, storage.localRanges);
     this.temporaryUpkeep =
         new TemporaryUpkeep(
-            services, storage.localRanges, it -> openSession(it, new Authentication.Internal()));
+            services.transactions(),
+            catalog,
+            services.backends(),
+            clock,
+            storage.localRanges,
+            it -> openSession(it, new Authentication.Internal()));
     this.slotUpkeep =
         new SlotUpkeep(streams.slots(), catalog::latest, catalog::loadNewest, storage.localRanges);
     this.indexJobs =

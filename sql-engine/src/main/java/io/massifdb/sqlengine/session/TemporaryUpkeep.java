@@ -3,18 +3,20 @@ package io.massifdb.sqlengine.session;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.LeaseView;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.task.PeriodicTask;
-import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.sqlengine.state.peers.QuestionCodec;
 import io.massifdb.sqllocks.lease.NodeLeases;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,9 @@ public final class TemporaryUpkeep implements AutoCloseable {
   /// A node that is cut off for about a minute or less keeps the tables of its sessions.
   private static final int UNCLAIMED_ROUNDS_MAX = 6;
 
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final ClusterBackends backends;
   private final LeaseView lease;
   private final Function<Map<String, String>, BackgroundSession> sessions;
   private final PeriodicTask task;
@@ -47,20 +51,24 @@ public final class TemporaryUpkeep implements AutoCloseable {
 
   /// @param sessions opens a session with these parameters, without a login
   public TemporaryUpkeep(
-      SqlServices services,
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      ClusterBackends backends,
+      Clock clock,
       LeaseView lease,
       Function<Map<String, String>, BackgroundSession> sessions) {
-    this.services = services;
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.backends = backends;
     this.lease = lease;
     this.sessions = sessions;
     this.task =
         new PeriodicTask(
             "temporary-schemas",
-            services.clock(),
+            clock,
             () -> PAUSE,
             this::round,
             e -> LOG.debug("temporary schemas not checked", e));
-    ClusterBackends backends = services.backends();
     backends
         .questions()
         .answer(
@@ -76,7 +84,7 @@ public final class TemporaryUpkeep implements AutoCloseable {
 
   private void round() {
     // The catalog comes first, since a session claims its schema before it creates it.
-    CatalogSnapshot catalog = services.catalog().latest();
+    CatalogSnapshot catalog = catalogStore.latest();
     List<SchemaDescriptor> schemas =
         lease.leaseTerm(RangeId.SYSTEM).isEmpty()
             ? List.of()
@@ -98,9 +106,9 @@ public final class TemporaryUpkeep implements AutoCloseable {
   /// Returns the names that sessions use, or null unless each node with a catalog lease has told
   /// its own. No other node can run a statement.
   private @Nullable Set<String> claimed() {
-    NodeQuestions.Answers answers = services.backends().questions().ask(TOPIC, new byte[0]);
-    Timestamp now = services.transactions().now();
-    for (var held : new NodeLeases(services.catalog().entries()).all().entrySet()) {
+    NodeQuestions.Answers answers = backends.questions().ask(TOPIC, new byte[0]);
+    Timestamp now = transactions.now();
+    for (var held : new NodeLeases(catalogStore.entries()).all().entrySet()) {
       if (held.getValue().isAlive(now) && !answers.byNode().containsKey(held.getKey())) {
         return null;
       }

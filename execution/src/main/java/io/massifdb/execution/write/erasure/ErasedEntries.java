@@ -36,6 +36,7 @@ final class ErasedEntries {
   private final TableLayout table;
   private final ExecutionContext context;
   private final DataWrites.Buffer buffer;
+  private final TransactionErasures erasures;
 
   /// The erased rows whose entries are still there.
   private final List<KeySpan> stretches = new ArrayList<>();
@@ -52,6 +53,7 @@ final class ErasedEntries {
     this.table = table;
     this.context = context;
     this.buffer = buffer;
+    this.erasures = context.data().writes().erasures();
   }
 
   void add(TransactionErasures.Page page) {
@@ -79,7 +81,7 @@ final class ErasedEntries {
   private boolean mayErase(IndexLayout index) {
     return index.isOrdered()
         && index.state().isPublic()
-        && buffer.erasures().estimateKeys(index.span()) / SCANNED_PER_ERASED_MAX <= rows;
+        && erasures.estimateKeys(index.span()) / SCANNED_PER_ERASED_MAX <= rows;
   }
 
   /// Returns false if some entries may be left.
@@ -98,7 +100,7 @@ final class ErasedEntries {
             rowKeys, primary.storageId(), primary.indexId(), primary.keyColumns(), stretches);
     for (KeySpan rest = index.span(); rest != null; ) {
       context.evaluation().checkCancelled();
-      TransactionErasures.Page page = buffer.erasures().eraseEntries(rest, program);
+      TransactionErasures.Page page = erasures.eraseEntries(rest, program);
       if (page == null) {
         return false;
       }

@@ -114,7 +114,9 @@ public final class ErasingScan implements Operator {
       for (KeySpan rest = span; rest != null; ) {
         context.evaluation().checkCancelled();
         TransactionErasures.Page page =
-            left.size() < LEFT_MAX ? buffer.erasures().eraseRows(rest, program) : null;
+            left.size() < LEFT_MAX
+                ? context.data().writes().erasures().eraseRows(rest, program)
+                : null;
         if (page == null) {
           left.add(rest);
           break;
