@@ -81,6 +81,9 @@ public record Erasure(ErasedRows rows, Timestamp committedAt, TransactionId writ
 
   /// Cuts the erasure that lies across a new boundary between ranges.
   public static void cutAt(Key boundary, EngineReader engine, WriteBatch into) {
+    if (boundary.equals(Key.MAX)) {
+      return;
+    }
     for (Erasure across : overlapping(engine, KeySpan.of(boundary), 1)) {
       KeySpan left = across.span().before(boundary);
       if (left != null) {

@@ -28,7 +28,7 @@ final class Owners {
             world.registry,
             new Cleanup(world.sender, world.clock, world.scheduler),
             TransactionLimits.DEFAULT,
-            () -> true);
+            _ -> true);
     TransactionContext context = new TransactionContext(gateway, gateway.self(), isolation, false);
     statements = new Statements(steps, context.lifecycle);
     timestamps = new Timestamps(context, statements, null);
