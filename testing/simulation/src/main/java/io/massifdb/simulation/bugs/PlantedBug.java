@@ -169,7 +169,7 @@ public enum PlantedBug {
       without("rangestore.mvcc.RunEditor", "add", "hasSingle", false)),
   SHADOWED_INTENT_RESOLVED(
       "the resolution of a run also commits its shadowed values",
-      without("rangestore.mvcc.Resolution", "resolveRun", "test", false)),
+      without("rangestore.mvcc.Resolution", "commit", "test", false)),
   SHADOW_RESOLVED_FIRST(
       "a shadow is resolved before its run",
       new Redirects(
