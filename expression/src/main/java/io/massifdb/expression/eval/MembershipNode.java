@@ -25,9 +25,6 @@ final class MembershipNode extends CompiledExpression {
   /// With fewer rows, making the hash table costs more than it saves.
   private static final int ROWS_MIN = 4;
 
-  /// The same for rows that come one by one, to a plan that may be used once.
-  private static final int SINGLE_ROWS_MIN = 64;
-
   private record Members(ArrayValue array, KeyTable table, boolean hasNull) {}
 
   private final CompiledExpression operand;
@@ -126,7 +123,7 @@ final class MembershipNode extends CompiledExpression {
   /// A scan that locks or counts its rows tests one at a time, so a constant's rows add up.
   private boolean repaysHashing(int rows) {
     if (rows < ROWS_MIN && array instanceof Leaves.ConstantNode) {
-      return ofConstant != null || singleRows.addAndGet(rows) >= SINGLE_ROWS_MIN;
+      return ofConstant != null || singleRows.addAndGet(rows) >= ROWS_MIN;
     }
     return rows >= ROWS_MIN;
   }

@@ -232,8 +232,12 @@ class ConcurrentDdlTest {
       throws SQLException {
     assertThat(race(setup, first, second)).isEqualTo("00000");
     assertThat(race(setup, second, first)).isEqualTo("00000");
-    String objects = "SELECT relname, relnatts FROM pg_class WHERE relname LIKE '%#' ORDER BY 1";
-    assertThat(ask(one, objects)).isEqualTo(ask(two, objects));
+    String objects = "SELECT relname, relnatts FROM pg_class WHERE relname LIKE '%#'";
+    String permanent = objects + " AND relpersistence <> 't' ORDER BY 1";
+    assertThat(ask(one, permanent)).isEqualTo(ask(two, permanent));
+    // Another node learns of a temporary table when it renews its lease (ADR 0185).
+    String all = objects + " ORDER BY 1";
+    eventually(() -> assertThat(ask(one, all)).isEqualTo(ask(two, all)));
   }
 
   @ParameterizedTest
