@@ -73,13 +73,28 @@ class SmallDisksTest {
       SimulatedMachine follower = follower();
       follower.leaveFree(7 * MIB);
 
-      client.query("DELETE FROM t WHERE id % 10 <> 0");
+      deleteMostRowByRow();
       assertThat(leastFreeDuring(Duration.ofSeconds(13))).isGreaterThan(2 * RESERVE);
       follower.crash();
       follower.start(false);
       assertThat(leastFreeDuring(Duration.ofSeconds(40))).isGreaterThan(RESERVE);
 
       assertThat(follower.historyBytes()).isGreaterThan(2 * MIB);
+      assertThat(count()).isEqualTo(600);
+    });
+  }
+
+  @Test
+  void erasedRowsNeedNoSecondCopy() {
+    play(() -> {
+      load(6_000);
+      SimulatedMachine follower = follower();
+      follower.leaveFree(7 * MIB);
+
+      client.query("DELETE FROM t WHERE id % 10 <> 0");
+
+      assertThat(leastFreeDuring(Duration.ofSeconds(40))).isGreaterThan(2 * RESERVE);
+      assertThat(follower.historyBytes()).isLessThan(2 * MIB);
       assertThat(count()).isEqualTo(600);
     });
   }
@@ -278,7 +293,7 @@ class SmallDisksTest {
       load(2_000);
       SimulatedMachine full = follower();
       full.crash();
-      client.query("DELETE FROM t WHERE id % 10 <> 0");
+      deleteMostRowByRow();
       await(() -> machines.getFirst().historyBytes() > 3_000_000);
       full.leaveFree(RESERVE * 3 / 2);
       full.start(false);
@@ -349,6 +364,11 @@ class SmallDisksTest {
               .formatted(first, first + 24));
     }
     world.sleep(Duration.ofSeconds(3));
+  }
+
+  /// Rows that are returned cannot be erased, so they move to the history.
+  private void deleteMostRowByRow() {
+    client.query("DELETE FROM t WHERE id % 10 <> 0 RETURNING id");
   }
 
   private int count() {
