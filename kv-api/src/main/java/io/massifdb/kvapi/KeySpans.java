@@ -48,6 +48,15 @@ public record KeySpans(List<KeySpan> all) {
   }
 
   public boolean contains(Key key) {
+    return firstEndingAfter(key).contains(key);
+  }
+
+  public boolean overlaps(KeySpan span) {
+    return firstEndingAfter(span.start()).overlaps(span);
+  }
+
+  /// Returns the last span if none ends after the key.
+  private KeySpan firstEndingAfter(Key key) {
     int low = 0;
     int high = all.size() - 1;
     while (low < high) {
@@ -58,7 +67,7 @@ public record KeySpans(List<KeySpan> all) {
         low = middle + 1;
       }
     }
-    return all.get(low).contains(key);
+    return all.get(low);
   }
 
   /// Returns the parts of the spans inside `bounds`, or null if there are none.

@@ -23,6 +23,17 @@ class KeySpansTest {
   }
 
   @Test
+  void overlapWhatOneOfThemOverlaps() {
+    for (int from = 0; from < 10; from++) {
+      for (int to = from + 1; to <= 10; to++) {
+        assertThat(SPANS.overlaps(span(from, to)))
+            .as("from %d to %d", from, to)
+            .isEqualTo(SPANS.all().stream().anyMatch(span(from, to)::overlaps));
+      }
+    }
+  }
+
+  @Test
   void areCutByASpan() {
     assertThat(SPANS.within(span(0, 9))).isEqualTo(SPANS);
     assertThat(SPANS.within(span(2, 7)))

@@ -16,8 +16,4 @@ public record LatchSpan(KeySpan span, boolean writes) {
   public static LatchSpan write(Key key) {
     return new LatchSpan(KeySpan.of(key), true);
   }
-
-  boolean conflictsWith(LatchSpan other) {
-    return (writes || other.writes) && span.overlaps(other.span);
-  }
 }

@@ -1,9 +1,13 @@
 package io.massifdb.rangestore.concurrency;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -12,18 +16,19 @@ import java.util.TreeMap;
 /// whether those are granted or waiting.
 ///
 /// It never blocks: [#acquire] and [#release] report who is granted. Single keys are looked up in a
-/// map, and the few spans are searched linearly. Not thread-safe.
+/// map. The requests with longer spans are searched linearly, and the spans of each by bisection,
+/// since one request may have thousands. Not thread-safe.
 final class LatchTable {
-  private final TreeMap<Key, List<Held>> points = new TreeMap<>();
-  private final Set<Held> writtenSpans = new LinkedHashSet<>();
+  private final TreeMap<Key, List<Point>> points = new TreeMap<>();
+  private final Map<Latches, KeySpans> writtenSpans = new LinkedHashMap<>();
 
   /// Kept separately, because there may be thousands and readers need not check them.
-  private final Set<Held> readSpans = new LinkedHashSet<>();
+  private final Map<Latches, KeySpans> readSpans = new LinkedHashMap<>();
 
   private int requests;
 
   static final class Latches {
-    private final List<Held> held = new ArrayList<>();
+    private final List<Point> points = new ArrayList<>();
     private final List<Latches> dependents = new ArrayList<>();
     private int blockers;
     private boolean released;
@@ -33,16 +38,8 @@ final class LatchTable {
     }
   }
 
-  /// Compared by identity: one entry of the table.
-  private static final class Held {
-    final Latches owner;
-    final LatchSpan span;
-
-    Held(Latches owner, LatchSpan span) {
-      this.owner = owner;
-      this.span = span;
-    }
-  }
+  /// The latch of a single key.
+  private record Point(Latches owner, Key key, boolean writes) {}
 
   Latches acquire(List<LatchSpan> wanted) {
     Latches latches = new Latches();
@@ -50,9 +47,7 @@ final class LatchTable {
     for (LatchSpan span : wanted) {
       collectBlockers(span, blockers);
     }
-    for (LatchSpan span : wanted) {
-      insert(new Held(latches, span));
-    }
+    insert(latches, wanted);
     latches.blockers = blockers.size();
     for (Latches blocker : blockers) {
       blocker.dependents.add(latches);
@@ -68,7 +63,9 @@ final class LatchTable {
     }
     latches.released = true;
     requests--;
-    latches.held.forEach(this::remove);
+    latches.points.forEach(this::remove);
+    writtenSpans.remove(latches);
+    readSpans.remove(latches);
     List<Latches> granted = new ArrayList<>();
     for (Latches dependent : latches.dependents) {
       if (--dependent.blockers == 0 && !dependent.released) {
@@ -83,50 +80,61 @@ final class LatchTable {
   }
 
   private void collectBlockers(LatchSpan wanted, Set<Latches> blockers) {
-    if (wanted.span().isPoint()) {
-      collect(points.getOrDefault(wanted.span().start(), List.of()), wanted, blockers);
+    KeySpan span = wanted.span();
+    if (span.isPoint()) {
+      collect(points.getOrDefault(span.start(), List.of()), wanted.writes(), blockers);
     } else {
       points
-          .subMap(wanted.span().start(), wanted.span().end())
+          .subMap(span.start(), span.end())
           .values()
-          .forEach(held -> collect(held, wanted, blockers));
+          .forEach(held -> collect(held, wanted.writes(), blockers));
     }
-    collect(writtenSpans, wanted, blockers);
+    collect(writtenSpans, span, blockers);
     if (wanted.writes()) {
-      collect(readSpans, wanted, blockers);
+      collect(readSpans, span, blockers);
     }
   }
 
-  private Set<Held> spansLike(Held held) {
-    return held.span.writes() ? writtenSpans : readSpans;
-  }
-
-  private static void collect(Iterable<Held> candidates, LatchSpan wanted, Set<Latches> blockers) {
-    for (Held held : candidates) {
-      if (held.span.conflictsWith(wanted)) {
-        blockers.add(held.owner);
+  private static void collect(List<Point> held, boolean writes, Set<Latches> blockers) {
+    for (Point point : held) {
+      if (writes || point.writes()) {
+        blockers.add(point.owner());
       }
     }
   }
 
-  private void insert(Held held) {
-    held.owner.held.add(held);
-    if (held.span.span().isPoint()) {
-      points.computeIfAbsent(held.span.span().start(), _ -> new ArrayList<>(2)).add(held);
-    } else {
-      spansLike(held).add(held);
+  private static void collect(Map<Latches, KeySpans> held, KeySpan wanted, Set<Latches> blockers) {
+    for (Map.Entry<Latches, KeySpans> request : held.entrySet()) {
+      if (request.getValue().overlaps(wanted)) {
+        blockers.add(request.getKey());
+      }
     }
   }
 
-  private void remove(Held held) {
-    Key start = held.span.span().start();
-    if (!held.span.span().isPoint()) {
-      spansLike(held).remove(held);
-      return;
+  private void insert(Latches owner, List<LatchSpan> wanted) {
+    List<KeySpan> written = new ArrayList<>();
+    List<KeySpan> read = new ArrayList<>();
+    for (LatchSpan each : wanted) {
+      if (each.span().isPoint()) {
+        Point point = new Point(owner, each.span().start(), each.writes());
+        owner.points.add(point);
+        points.computeIfAbsent(point.key(), _ -> new ArrayList<>(2)).add(point);
+      } else {
+        (each.writes() ? written : read).add(each.span());
+      }
     }
-    List<Held> here = points.get(start);
-    if (here != null && here.remove(held) && here.isEmpty()) {
-      points.remove(start);
+    if (!written.isEmpty()) {
+      writtenSpans.put(owner, KeySpans.union(written));
+    }
+    if (!read.isEmpty()) {
+      readSpans.put(owner, KeySpans.union(read));
+    }
+  }
+
+  private void remove(Point point) {
+    List<Point> here = points.get(point.key());
+    if (here != null && here.remove(point) && here.isEmpty()) {
+      points.remove(point.key());
     }
   }
 }
