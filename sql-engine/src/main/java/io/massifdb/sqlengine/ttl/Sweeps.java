@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// Decides how often, and in which direction, a [TtlPass] goes through its table.
 ///
 /// Where a table references itself, a deleted row may free one that the pass has had to leave. The
-/// pass tries such a parent at once if it lies in the same leaf. It then turns round, for the
-/// parents in other leaves and to count what is left. No row is remembered from one sweep to the
-/// next.
+/// pass tries such a parent at once. It then turns round, to count what is left and for the parents
+/// that it could not name, as when the two columns differ in type. No row is remembered from one
+/// sweep to the next.
 final class Sweeps {
   /// For each leaf, the index entry behind its expired rows, at which a backward sweep begins.
   private final Map<Long, Key> ends = new TreeMap<>();

@@ -24,8 +24,10 @@ import io.massifdb.sqlengine.statement.ttl.ExpiredRows;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleConsumer;
@@ -185,7 +187,12 @@ final class TtlPass implements AutoCloseable {
               .run(
                   table,
                   catalog,
-                  it -> it.read(target(table), position.lastKey(), sweeps.isBackward(), limit))
+                  it ->
+                      it.read(
+                          target(table, position.leafId()),
+                          position.lastKey(),
+                          sweeps.isBackward(),
+                          limit))
               .orElse(null);
       TtlPosition before = position;
       int lockedBefore = lockedKeys.size();
@@ -204,27 +211,26 @@ final class TtlPass implements AutoCloseable {
     }
   }
 
-  /// Deletes the rows, and then the parents that this has freed, level by level. Returns false if
-  /// the table was locked or has changed before all rows were tried.
+  /// Deletes the rows, and then the parents that this has freed, leaf by leaf. Returns false if the
+  /// table was locked or has changed before all rows were tried.
   private boolean deleteAll(List<Key> keys) {
-    SortedSet<Key> parents = new TreeSet<>();
-    boolean triedAll = deleteInBatches(keys, parents);
+    NavigableMap<Long, Set<Key>> parents = new TreeMap<>();
+    boolean triedAll = deleteInBatches(position.leafId(), keys, parents);
     // A parent that stays is counted when a sweep meets it.
     TtlPosition counted = position;
     int locked = lockedKeys.size();
     while (triedAll && !parents.isEmpty()) {
-      List<Key> level = List.copyOf(parents);
-      parents.clear();
-      triedAll = deleteInBatches(level, parents);
+      Map.Entry<Long, Set<Key>> next = parents.pollFirstEntry();
+      triedAll = deleteInBatches(next.getKey(), List.copyOf(next.getValue()), parents);
     }
     position = counted;
     lockedKeys.subList(locked, lockedKeys.size()).clear();
     return triedAll;
   }
 
-  /// @param parents receives the parents of deleted rows, once a row has been found to be
-  ///   referenced
-  private boolean deleteInBatches(List<Key> keys, Set<Key> parents) {
+  /// @param parents receives the parents of deleted rows by their leaves, once a row has been found
+  ///   to be referenced
+  private boolean deleteInBatches(long leafId, List<Key> keys, Map<Long, Set<Key>> parents) {
     for (int from = 0; from < keys.size(); ) {
       TableDescriptor table = table();
       RowTtl ttl = requireNonNull(table.ttl());
@@ -232,7 +238,9 @@ final class TtlPass implements AutoCloseable {
       List<Key> batch = keys.subList(from, Math.min(keys.size(), from + batchSize));
       long began = services.clock().monotonicNanos();
       switch (session.run(
-          table, catalog, it -> it.delete(target(table), batch, sweeps.hasMetReferencedRow()))) {
+          table,
+          catalog,
+          it -> it.delete(target(table, leafId), batch, sweeps.hasMetReferencedRow()))) {
         case ExpiredRows.Outcome.Postponed _ -> {
           return false;
         }
@@ -242,7 +250,8 @@ final class TtlPass implements AutoCloseable {
           batchSize = slow ? Math.max(1, batch.size() / 2) : batchSize * 2;
           from += batch.size();
           count(done, table);
-          parents.addAll(done.parents());
+          done.parents()
+              .forEach((key, leaf) -> parents.computeIfAbsent(leaf, _ -> new TreeSet<>()).add(key));
         }
         case ExpiredRows.Outcome.Failed(SqlException error) -> {
           if (NODE_TROUBLE.contains(error.state().code())) {
@@ -302,9 +311,9 @@ final class TtlPass implements AutoCloseable {
     }
   }
 
-  private ExpiredRows.Target target(TableDescriptor table) {
+  private ExpiredRows.Target target(TableDescriptor table, long leafId) {
     return new ExpiredRows.Target(
-        table.id(), position.leafId(), Names.qualified(table, catalog), cutoffMicros);
+        table.id(), leafId, Names.qualified(table, catalog), cutoffMicros);
   }
 
   /// Returns the table as it is now, or ends the job if it must no longer delete there.

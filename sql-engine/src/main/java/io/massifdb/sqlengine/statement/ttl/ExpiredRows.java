@@ -75,8 +75,9 @@ public final class ExpiredRows {
   public sealed interface Outcome {
     /// @param kept the expired rows that a policy hides or that a trigger keeps
     /// @param locked the expired rows that other transactions hold
-    /// @param parents the rows of the same leaf that the deleted ones referred to, if asked for
-    record Done(long deleted, List<Key> kept, List<Key> locked, List<Key> parents)
+    /// @param parents the rows of the same table that the deleted ones referred to, each with the
+    ///   id of its leaf, if asked for
+    record Done(long deleted, List<Key> kept, List<Key> locked, Map<Key, Long> parents)
         implements Outcome {}
 
     /// One of the rows has caused the error, and none is deleted.
@@ -182,7 +183,7 @@ public final class ExpiredRows {
             .filter(i -> expired.containsKey(keys.get(i)))
             .mapToObj(i -> new KeyValue(keys.get(i), requireNonNull(rows.get(i))))
             .toList();
-    List<Key> parents = current.parents.of(children, open);
+    Map<Key, Long> parents = children.isEmpty() ? Map.of() : current.parents().of(children, open);
     long deleted = expired.isEmpty() ? 0 : delete.run(List.copyOf(expired.values()));
     return new Outcome.Done(
         deleted,
@@ -190,7 +191,7 @@ public final class ExpiredRows {
             ? List.of()
             : stillExpired(current.scan, expired.keySet(), target),
         stillExpired(current.scan, absent, target),
-        deleted == 0 ? List.of() : parents);
+        deleted == 0 ? Map.of() : parents);
   }
 
   /// A change of the TTL blocks no writer. But a transaction that has read the descriptor cannot
@@ -308,7 +309,8 @@ public final class ExpiredRows {
     final List<Long> lineage;
     final String searchPath;
     final ExpiryScan scan;
-    final ParentRows parents;
+    private final CatalogSnapshot catalog;
+    private @Nullable ParentRows parents;
     private @Nullable KeyedDelete delete;
 
     Plans(TableDescriptor table, TableDescriptor leaf, CatalogSnapshot catalog) {
@@ -327,7 +329,14 @@ public final class ExpiredRows {
       this.lineage = Each.map(PartitionTree.lineage(catalog, leaf), TableDescriptor::id);
       this.searchPath = SafeSearchPath.of(usualPath, table, owner);
       this.scan = new ExpiryScan(leaf, sql, planner.expiration(sql, leaf, catalog));
-      this.parents = new ParentRows(leaf, lineage, catalog);
+      this.catalog = catalog;
+    }
+
+    ParentRows parents() {
+      if (parents == null) {
+        parents = new ParentRows(table, scan.leaf(), catalog);
+      }
+      return parents;
     }
 
     /// Most jobs find nothing to delete, and then plan nothing.

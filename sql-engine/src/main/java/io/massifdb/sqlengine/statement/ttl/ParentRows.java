@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.name.KeyComparison;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
@@ -17,83 +18,96 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the rows of a leaf that other rows of it refer to. Deleting a row may be what frees its
-/// parent, so a job that tries the parents next gets through a chain in any order of keys.
+/// Finds the rows of a table that the rows of one of its leaves refer to. Deleting a row may be
+/// what frees its parent, so a job that tries the parents next gets through a chain in any order of
+/// keys and partitions.
 final class ParentRows {
+  /// A leaf in which the parents by one foreign key may lie.
+  ///
   /// @param ordinals those of the referring columns, in the order of the index's keys
-  private record Link(IndexLayout index, List<Integer> ordinals) {}
+  private record Link(long leafId, TableLayout layout, IndexLayout index, List<Integer> ordinals) {}
 
-  private final TableLayout layout;
+  private final TableLayout children;
   private final List<Link> links = new ArrayList<>();
 
-  /// @param lineage the ids of the leaf and of the tables whose partition it is
-  ParentRows(TableDescriptor leaf, List<Long> lineage, CatalogSnapshot catalog) {
-    this.layout = TableLayout.of(leaf, "");
-    for (ForeignKey key : leaf.foreignKeys()) {
-      if (!lineage.contains(key.referencedTableId())) {
-        continue;
-      }
+  /// @param table the one by whose TTL the leaf's rows expire
+  ParentRows(TableDescriptor table, TableDescriptor leaf, CatalogSnapshot catalog) {
+    this.children = TableLayout.of(leaf, "");
+    for (ForeignKey key : PartitionTree.foreignKeys(catalog, leaf)) {
       TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
-      Map<Integer, Integer> referring = new TreeMap<>();
-      for (int i = 0; i < key.columnIds().size(); i++) {
-        ColumnDescriptor own = leaf.column(key.columnIds().get(i));
-        ColumnDescriptor referenced =
-            leaf.column(parent.column(key.referencedColumnIds().get(i)).name()).orElseThrow();
-        if (KeyComparison.areAlike(own.type(), referenced.type())
-            || (own.type().kind().isInteger() && referenced.type().kind().isInteger())) {
-          referring.put(leaf.ordinal(referenced.id()), leaf.ordinal(own.id()));
+      for (TableDescriptor part : PartitionTree.leaves(catalog, parent)) {
+        if (PartitionTree.ttlHolder(catalog, part)
+            .filter(it -> it.id() == table.id())
+            .isPresent()) {
+          link(leaf, key, parent, part).ifPresent(links::add);
         }
       }
-      layout.indexes().stream()
-          .filter(it -> it.referable() && it.state().isPublic())
-          .filter(it -> referring.keySet().containsAll(it.keyOrdinals()))
-          .findFirst()
-          .map(it ->
-              new Link(it, Each.map(it.keyOrdinals(), at -> requireNonNull(referring.get(at)))))
-          .ifPresent(links::add);
     }
   }
 
-  /// Returns the keys of the rows' parents, in order. Some of them may not exist.
-  List<Key> of(List<KeyValue> rows, Transaction open) {
-    SortedSet<Key> parents = new TreeSet<>();
-    for (Link link : links) {
-      SortedSet<Key> referenced = new TreeSet<>();
-      for (KeyValue row : rows) {
-        @Nullable Object[] columns =
-            decoded(layout.primary(), row.key(), requireNonNull(row.value()));
+  /// @param part a leaf of `parent`
+  private static Optional<Link> link(
+      TableDescriptor leaf, ForeignKey key, TableDescriptor parent, TableDescriptor part) {
+    Map<Integer, Integer> referring = new TreeMap<>();
+    for (int i = 0; i < key.columnIds().size(); i++) {
+      ColumnDescriptor own = leaf.column(key.columnIds().get(i));
+      ColumnDescriptor referenced =
+          part.column(parent.column(key.referencedColumnIds().get(i)).name()).orElseThrow();
+      if (KeyComparison.areAlike(own.type(), referenced.type())
+          || (own.type().kind().isInteger() && referenced.type().kind().isInteger())) {
+        referring.put(part.ordinal(referenced.id()), leaf.ordinal(own.id()));
+      }
+    }
+    TableLayout layout = TableLayout.of(part, "");
+    return layout.indexes().stream()
+        .filter(it -> it.referable() && it.state().isPublic())
+        .filter(it -> referring.keySet().containsAll(it.keyOrdinals()))
+        .findFirst()
+        .map(it ->
+            new Link(
+                part.id(),
+                layout,
+                it,
+                Each.map(it.keyOrdinals(), at -> requireNonNull(referring.get(at)))));
+  }
+
+  /// Returns the primary key of each parent of the rows, with the id of its leaf.
+  SortedMap<Key, Long> of(List<KeyValue> rows, Transaction open) {
+    SortedMap<Key, Link> entries = new TreeMap<>();
+    for (KeyValue row : rows) {
+      @Nullable Object[] columns =
+          decoded(children, children.primary(), row.key(), requireNonNull(row.value()));
+      for (Link link : links) {
         List<@Nullable Object> values = new ArrayList<>();
         link.ordinals().forEach(ordinal -> values.add(columns[ordinal]));
         if (!values.contains(null)) {
-          referenced.add(link.index().keyOf(values));
+          entries.put(link.index().keyOf(values), link);
         }
       }
-      parents.addAll(
-          link.index().primary() || referenced.isEmpty()
-              ? referenced
-              : rowKeys(link.index(), List.copyOf(referenced), open));
     }
-    return List.copyOf(parents);
-  }
-
-  private List<Key> rowKeys(IndexLayout index, List<Key> entries, Transaction open) {
-    List<byte @Nullable []> values = open.reads().read(entries, ReadSpec.PLAIN).values();
-    List<Key> keys = new ArrayList<>();
-    for (int i = 0; i < entries.size(); i++) {
+    List<Key> keys = List.copyOf(entries.keySet());
+    List<byte @Nullable []> values =
+        keys.isEmpty() ? List.of() : open.reads().read(keys, ReadSpec.PLAIN).values();
+    SortedMap<Key, Long> parents = new TreeMap<>();
+    for (int i = 0; i < keys.size(); i++) {
+      Link link = requireNonNull(entries.get(keys.get(i)));
       byte[] value = values.get(i);
       if (value != null) {
-        keys.add(layout.primary().key(decoded(index, entries.get(i), value)));
+        TableLayout layout = link.layout();
+        parents.put(
+            layout.primary().key(decoded(layout, link.index(), keys.get(i), value)), link.leafId());
       }
     }
-    return keys;
+    return parents;
   }
 
-  private @Nullable Object[] decoded(IndexLayout index, Key key, byte[] value) {
+  private static @Nullable Object[] decoded(
+      TableLayout layout, IndexLayout index, Key key, byte[] value) {
     @Nullable Object[] row = new @Nullable Object[layout.columns().size()];
     index.decode(key.bytes(), value, row);
     return row;

@@ -299,6 +299,29 @@ class TtlDeletesTest {
     run(sql, "DROP TABLE " + table);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"PRIMARY KEY", "UNIQUE"})
+  void aChainThroughPartitionsIsReadTwiceAtMost(String key) throws SQLException {
+    String table = key.equals("UNIQUE") ? "strewn_by_unique" : "strewn";
+    run(
+        sql,
+        """
+        CREATE TABLE %1$s (id int %2$s, p int REFERENCES %1$s (id), e timestamptz) PARTITION BY HASH (id);
+        CREATE TABLE %1$s_0 PARTITION OF %1$s FOR VALUES WITH (MODULUS 3, REMAINDER 0);
+        CREATE TABLE %1$s_1 PARTITION OF %1$s FOR VALUES WITH (MODULUS 3, REMAINDER 1);
+        CREATE TABLE %1$s_2 (e timestamptz, p int, id int NOT NULL);
+        ALTER TABLE %1$s ATTACH PARTITION %1$s_2 FOR VALUES WITH (MODULUS 3, REMAINDER 2);
+        CREATE INDEX ON %1$s (p);
+        INSERT INTO %1$s SELECT id, lag(id) OVER (ORDER BY md5(id::text)), %3$s FROM generate_series(1, 90) id\
+        """
+            .formatted(table, key, PAST));
+    TtlCounters counters = CLUSTER.running().nodes().getFirst().node().ttls().counters();
+    long before = counters.read();
+    awaitJob(table, "|succeeded|90|");
+    assertThat(counters.read() - before).isLessThanOrEqualTo(180);
+    run(sql, "DROP TABLE " + table);
+  }
+
   @Test
   void aTreeInPartitionsLosesAllButTheAncestorsOfALiveRow() throws SQLException {
     run(
