@@ -1,7 +1,9 @@
 package io.massifdb.benchmarks.sweep;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,21 @@ record Result(Script script, Pair usual, Pair large) {
 
   /// @param postgres null if the script runs on MassifDB alone
   record Pair(@Nullable Outcome postgres, Outcome massif) {
+    /// Each server's median, or the first run with a fault, which other runs must not hide.
+    static Pair median(List<Pair> runs) {
+      return runs.stream()
+          .filter(run -> run.fault().isPresent())
+          .findFirst()
+          .orElseGet(() ->
+              new Pair(
+                  middle(runs, Pair::postgresMillis).postgres(),
+                  middle(runs, run -> run.massif().millis()).massif()));
+    }
+
+    private static Pair middle(List<Pair> runs, ToDoubleFunction<Pair> millis) {
+      return runs.stream().sorted(Comparator.comparingDouble(millis)).toList().get(runs.size() / 2);
+    }
+
     double postgresMillis() {
       return postgres == null ? Double.NaN : postgres.millis();
     }

@@ -80,6 +80,12 @@ public final class SweepCommand implements Callable<Integer> {
   private int warmUp = 1;
 
   @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "times that each script runs; the median counts (default ${DEFAULT-VALUE})")
+  private int runs = 1;
+
+  @Option(
       names = "--limit",
       paramLabel = "S",
       description = "seconds after which a part of a script is stopped (default ${DEFAULT-VALUE})")
@@ -90,8 +96,8 @@ public final class SweepCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws SQLException, IOException, InterruptedException {
-    if (warmUp < 0 || limit < 1) {
-      return refuse("--warm-up takes 0 or more, --limit 1 or more");
+    if (warmUp < 0 || runs < 1 || limit < 1) {
+      return refuse("--warm-up takes 0 or more, --runs and --limit 1 or more");
     }
     if (!ADDRESS.matcher(massifAddress).matches() || !ADDRESS.matcher(postgresAddress).matches()) {
       return refuse("--massif and --postgres take HOST:PORT");
@@ -140,9 +146,14 @@ public final class SweepCommand implements Callable<Integer> {
     System.err.println(Report.HEAD);
     List<Result> results = new ArrayList<>();
     for (Script script : scripts) {
-      // The large run comes first, so that code which is still cold cannot hide growth.
-      Result.Pair large = pair(postgres, massif, script, Result.FACTOR * script.size());
-      results.add(new Result(script, pair(postgres, massif, script, script.size()), large));
+      List<Result.Pair> usual = new ArrayList<>();
+      List<Result.Pair> large = new ArrayList<>();
+      for (int run = 0; run < runs; run++) {
+        // The large run comes first, so that code which is still cold cannot hide growth.
+        large.add(pair(postgres, massif, script, Result.FACTOR * script.size()));
+        usual.add(pair(postgres, massif, script, script.size()));
+      }
+      results.add(new Result(script, Result.Pair.median(usual), Result.Pair.median(large)));
       System.err.println(Report.row(results.getLast()));
     }
     return results;

@@ -68,6 +68,14 @@ class SweepTest {
         .contains("different: 1 (wrong).");
   }
 
+  @Test
+  void severalRunsGiveEachServersMedianAndHideNoFault() {
+    assertThat(Result.Pair.median(List.of(pair(1, 90, 0), pair(2, 10, 0), pair(9, 20, 0))))
+        .isEqualTo(pair(2, 20, 0));
+    assertThat(Result.Pair.median(List.of(pair(1, 1, 0), pair(2, 2, 0), pair(3, 3, 1))).fault())
+        .contains("answers differ");
+  }
+
   private static Result result(String name, Result.Pair usual, Result.Pair large) {
     return new Result(new Script(name, 1, Set.of(), List.of()), usual, large);
   }
