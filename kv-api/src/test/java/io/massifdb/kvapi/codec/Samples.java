@@ -125,7 +125,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 36;
+  static final int REQUEST_CASES = 37;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -278,6 +278,7 @@ final class Samples {
                       LockStrength.NO_KEY_EXCLUSIVE,
                       LockStrength.EXCLUSIVE)),
               random.nextBoolean());
+      case 36 -> new Request.Upkeep.Erase(span(), maybeBytes(), sequence, random.nextBoolean());
       case 35 ->
           new Request.LockPredicate(
               span(),
@@ -309,7 +310,7 @@ final class Samples {
     };
   }
 
-  static final int ANSWER_CASES = 19;
+  static final int ANSWER_CASES = 20;
 
   Answer answer(int which) {
     @Nullable Key resume = random.nextBoolean() ? key() : null;
@@ -342,6 +343,14 @@ final class Samples {
               : random.nextBoolean()
                   ? new Answer.Partial(key())
                   : new Answer.Outdated(new DepartedRow(key(), timestamp(), outcome()));
+      case 19 ->
+          new Answer.Erased(
+              random.nextLong(999),
+              random.nextLong(9999),
+              timestamp(),
+              list(this::span),
+              list(this::key),
+              resume);
       case 16 -> new Answer.MetaConflict(maybeBytes());
       case 18 ->
           new Answer.Changes(
