@@ -65,8 +65,12 @@ public final class VectorKeys {
     return term(ADDED).span();
   }
 
+  public KeySpan allRemoved() {
+    return term(REMOVED).span();
+  }
+
   public KeySpans allPending() {
-    return new KeySpans(List.of(allAdded(), term(REMOVED).span()));
+    return new KeySpans(List.of(allAdded(), allRemoved()));
   }
 
   public KeySpan allChanged() {

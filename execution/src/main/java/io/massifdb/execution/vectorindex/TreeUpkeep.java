@@ -8,6 +8,7 @@ import io.massifdb.catalog.layout.VectorLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.DataWrites;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -17,6 +18,7 @@ import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One pass over the pending entries of a vector index, which files their rows in the tree, a batch
@@ -34,8 +36,13 @@ public final class TreeUpkeep {
   /// The head as this pass has last committed it; null if [#inner] may be out of date.
   private @Nullable TreeHead committed;
 
-  /// The pass has filed the pending entries before this key.
-  private Key position = Key.MIN;
+  /// The pass has filed the added and the removed entries before these keys. With a position for
+  /// each, new rows need not wait until a large deletion is filed.
+  private Key added = Key.MIN;
+
+  private Key removed = Key.MIN;
+
+  private boolean isUrgent = true;
 
   /// What one transaction has done.
   ///
@@ -56,9 +63,14 @@ public final class TreeUpkeep {
     DataAccess data = DataAccess.of(transaction);
     VectorLayout layout = requireNonNull(index.vectors());
     int batch = Math.min(BATCH_MAX, BATCH_BYTES_MAX / (layout.dimensions() * Float.BYTES));
-    KeySpans rest = layout.keys().allPending().within(new KeySpan(position, Key.MAX));
+    List<KeySpan> rest =
+        Stream.of(layout.keys().allAdded().from(added), layout.keys().allRemoved().from(removed))
+            .flatMap(Stream::ofNullable)
+            .toList();
     List<Key> pending =
-        rest == null ? List.of() : List.copyOf(TreeStore.read(data, rest, batch).keySet());
+        rest.isEmpty()
+            ? List.of()
+            : List.copyOf(TreeStore.read(data, new KeySpans(rest), batch).keySet());
     if (pending.isEmpty()) {
       boolean swept = sweep(data, layout);
       transaction.commit();
@@ -85,9 +97,23 @@ public final class TreeUpkeep {
     pending.forEach(key -> data.writes().write(DataWrites.Kind.ROW, key, null));
     transaction.commit();
     committed = next;
-    // A short batch has reached the end. Entries that writers have added since need another pass.
-    position = pending.size() < batch ? index.span().end() : pending.getLast().next();
+    List<Key> additions = Each.filter(pending, layout.keys().allAdded()::contains);
+    isUrgent = !additions.isEmpty();
+    if (pending.size() < batch) {
+      // A short batch has reached the end. Entries that writers have added since need another pass.
+      added = index.span().end();
+      removed = added;
+    } else {
+      added = additions.isEmpty() ? added : additions.getLast().next();
+      removed = additions.size() == batch ? removed : pending.getLast().next();
+    }
     return new Step(pending.size(), update.splits(), false);
+  }
+
+  /// Whether searches may be waiting for the next step. They score each added entry until it is
+  /// filed, while a removed row only costs them a candidate.
+  public boolean isUrgent() {
+    return isUrgent;
   }
 
   /// Frees the memory that makes the next step quicker.

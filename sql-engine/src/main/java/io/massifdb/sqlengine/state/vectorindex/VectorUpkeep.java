@@ -14,6 +14,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.admission.Account;
 import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.admission.Pace;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
@@ -125,8 +126,9 @@ public final class VectorUpkeep implements AutoCloseable {
         splits::sum);
   }
 
-  /// Each step has the priority of a new statement. As background work it would fall behind busy
-  /// writers, and the searches, which that makes slower, would then starve it.
+  /// An urgent step has the priority of a new statement. As background work it would fall behind
+  /// busy writers, and the searches, which that makes slower, would then starve it. Other steps are
+  /// paced, since each commit holds up the searches.
   public void start(Scheduler scheduler) {
     rounds.startOn(scheduler::spawn);
   }
@@ -195,13 +197,15 @@ public final class VectorUpkeep implements AutoCloseable {
     var step = step(pass, tableId, indexId, WaitPolicy.NO_WAIT, () -> {});
     try {
       for (int steps = 0; steps < STEPS_MAX; steps++) {
-        Account account = new Account(Priority.FRESH);
+        Account account = new Account(pass.isUrgent() ? Priority.FRESH : Priority.BACKGROUND);
         account.accept();
         try (Work _ = admission.begin(account, StopSignal.NEVER)) {
+          Pace pace = Pace.begin();
           if (rounds.isClosed()
               || transactions.run(IsolationLevel.REPEATABLE_READ, false, Retries.NONE, step)) {
             return false;
           }
+          pace.afterStep();
         }
       }
       rounds.wake();

@@ -405,6 +405,20 @@ class VectorIndexTest {
     }
   }
 
+  /// The three batches hold only additions, both kinds, and only removals.
+  @Test
+  void onePassFilesManyAdditionsAndRemovals() throws SQLException {
+    run(
+        sql,
+        "CREATE INDEX near ON item USING hnsw (v vector_l2_ops)",
+        "DELETE FROM item; INSERT INTO item SELECT -id, kind, v FROM source WHERE id <= 1300",
+        "ANALYZE item");
+    assertThat(entriesRead(nearest(700, 10))).isBetween(1300L, 1350L);
+    run(sql, "SET hnsw.ef_search = 1");
+    assertThat(entriesRead(nearest(700, 10))).isBetween(1L, ENTRIES_OF_A_NARROW_SEARCH);
+    assertSound("item");
+  }
+
   @Test
   void theUpkeepFilesEntriesByItself() throws Exception {
     run(
