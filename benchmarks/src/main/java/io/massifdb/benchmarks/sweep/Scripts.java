@@ -54,7 +54,15 @@ final class Scripts {
 
   /// @throws IllegalArgumentException if a line is out of place, or a script times nothing
   static List<Script> parse(String text) {
-    String lines = text.lines().map(String::stripTrailing).collect(Collectors.joining("\n"));
+    // Some editors begin a file with a byte order mark.
+    String lines =
+        text.replaceFirst("^\uFEFF", "")
+            .lines()
+            .map(String::stripTrailing)
+            .collect(Collectors.joining("\n"));
+    if (lines.isBlank()) {
+      throw new IllegalArgumentException("there is no script");
+    }
     return SCRIPT_START.splitAsStream(lines.strip() + "\n").map(Scripts::script).toList();
   }
 

@@ -2,7 +2,9 @@ package io.massifdb.benchmarks.sweep;
 
 import io.massifdb.benchmarks.sweep.Script.Trait;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,8 +24,8 @@ import picocli.CommandLine.Option;
     name = "sweep",
     description =
         "Short scripts of every feature on MassifDB and PostgreSQL, at two sizes; prints a Markdown"
-            + " table with the worst first. It drops the schema sweep and the role sweep_user in"
-            + " both.",
+            + " table with the worst first. In both it installs extensions, and drops the schema"
+            + " sweep and the role sweep_user.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class SweepCommand implements Callable<Integer> {
@@ -96,15 +98,27 @@ public final class SweepCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws SQLException, IOException, InterruptedException {
-    if (warmUp < 0 || runs < 1 || limit < 1) {
-      return refuse("--warm-up takes 0 or more, --runs and --limit 1 or more");
+    if (warmUp < 0) {
+      return refuse("--warm-up takes 0 or more, not " + warmUp);
+    }
+    if (runs < 1 || limit < 1) {
+      return refuse("--runs and --limit take 1 or more, not " + Math.min(runs, limit));
     }
     if (!ADDRESS.matcher(massifAddress).matches() || !ADDRESS.matcher(postgresAddress).matches()) {
       return refuse("--massif and --postgres take HOST:PORT");
     }
+    List<Script> all;
+    try {
+      all = file == null ? Scripts.builtIn() : Scripts.parse(Files.readString(file));
+    } catch (NoSuchFileException _) {
+      return refuse(file + ": no such file");
+    } catch (CharacterCodingException _) {
+      return refuse(file + ": not in UTF-8");
+    } catch (IOException | IllegalArgumentException e) {
+      return refuse(file + ": " + e.getMessage());
+    }
     List<Script> scripts =
-        (file == null ? Scripts.builtIn() : Scripts.parse(Files.readString(file)))
-            .stream().filter(script -> names.matcher(script.name()).find()).toList();
+        all.stream().filter(script -> names.matcher(script.name()).find()).toList();
     if (scripts.isEmpty()) {
       return refuse("--scripts matches no script");
     }

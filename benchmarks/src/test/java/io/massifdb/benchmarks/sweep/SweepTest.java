@@ -32,7 +32,7 @@ class SweepTest {
         Q;\
         """
             .replace("\n", "\r\n");
-    assertThat(Scripts.parse(text))
+    assertThat(Scripts.parse("\uFEFF" + text))
         .containsExactly(
             new Script(
                 "a, b",
@@ -47,6 +47,7 @@ class SweepTest {
   void aLineOutOfPlaceIsNamed() {
     assertThatThrownBy(() -> Scripts.parse("-- script: a; size 1\n-- timde\nP;"))
         .hasMessageContaining("-- timde");
+    assertThatThrownBy(() -> Scripts.parse("\n")).hasMessageContaining("no script");
     assertThatThrownBy(() -> Scripts.parse("SELECT 1;")).hasMessageContaining("SELECT 1;");
     assertThatThrownBy(() -> Scripts.parse("-- script: a; size 1\nP;"))
         .hasMessageContaining("times nothing");
