@@ -108,7 +108,8 @@ public enum PlantedBug {
       "a write does not see that its row changed since it was read",
       no("rangestore.evaluation.WriteEvaluation", "refusal")),
   NO_LATCHES(
-      "latches do not exclude each other", no("rangestore.concurrency.LatchSpan", "conflictsWith")),
+      "latches do not exclude each other",
+      no("rangestore.concurrency.LatchTable", "collectBlockers")),
   INTENTS_IGNORED(
       "readers do not see intents", no("rangestore.evaluation.ReadEvaluation", "blocks")),
   SCAN_IGNORES_INTENTS(
